@@ -90,7 +90,7 @@ test('a log opens among bins, and an idle one says where it ends @full', async (
 test('the line of a stuck tide ends at a lock in another Region', async ({ page }) => {
   await open(page, '#/one-lock-holds-all?t=6s');
   await expect(cell(page, 4, 1)).toHaveAccessibleDescription('lock of “x”: held for 3.8 s');
-  await expect(page.locator('.stage-target')).toContainText('; the apply worker of store 1 is stalled');
+  await expect(page.locator('.stage-target')).toContainText('; the apply worker on store 1 is stalled');
 });
 
 test('of the views that are late, one is marked as the cause', async ({ page }) => {

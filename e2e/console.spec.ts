@@ -46,7 +46,7 @@ test('what the cluster never takes is refused with the real error’s name', asy
   await openAt(page, 'first-light', '3s');
   const { answers, type } = await openConsole(page);
   await type('put key=hand value=x bytes=8388609');
-  await expect(answers).toContainText('RaftEntryTooLarge: the entry has 8388609 bytes');
+  await expect(answers).toContainText('RaftEntryTooLarge: the entry has at least 8388609 bytes');
   await type(`put key=${'k'.repeat(8_193)} value=x`);
   await expect(answers).toContainText('KeyTooLarge: the key has 8193 bytes, the limit is 8192');
   await type('put key=t1_r1 value=x');

@@ -79,12 +79,12 @@ test('a mistake in a demo is one line, and the demo can go on @full', async ({ p
   const mistakes: [() => Promise<unknown>, RegExp][] = [
     [
       () => demo.open('first-lihgt'),
-      /^open: there is no story "first-lihgt" \(did you mean first-light\?\)$/,
+      /^open: there is no built-in scenario "first-lihgt" \(did you mean first-light\?\)$/,
     ],
     [() => demo.open({ v: 1, id: 'mine', sed: 3 }), /^open: .*sed.*$/],
-    [() => demo.select('store-1'), /^select: "store-1" names nothing \(did you mean store:1.*$/],
+    [() => demo.select('store-1'), /^select: "store-1" does not match anything \(did you mean store:1.*$/],
     [() => demo.split(2 as never), /^split: expected { region, wait, keepScript }, got 2$/],
-    [() => demo.split({ region: 99 }), /^split: "region:99" names nothing.*$/],
+    [() => demo.split({ region: 99 }), /^split: "region:99" does not match anything.*$/],
     [() => demo.moveLeader({ region: 1, store: 1 }), /^moveLeader: refused: .*lead.*$/],
     [
       () => demo.choose('store:1', 'Explode'),

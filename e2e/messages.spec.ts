@@ -49,7 +49,7 @@ test('a message is chosen by keys alone and dropped from its menu; the link repl
   const isDoomed = (rows: Awaited<ReturnType<typeof frameOf>>) =>
     rows.flights.filter((row) => Math.floor(row.id) === message).map((row) => row.doomed);
   expect(isDoomed(await frameOf(page))).toContain(true);
-  await expect(inspector(page).getByText('no: it gets lost on its way').last()).toBeVisible();
+  await expect(inspector(page).getByText('no: dropped in transit').last()).toBeVisible();
   const { fingerprint, at } = await frameOf(page);
   const link = await linkOf(page);
   await page.goto('about:blank');

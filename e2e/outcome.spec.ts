@@ -132,7 +132,7 @@ freshTest(
     await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
     const parts = page.getByRole('region', { name: 'How the run has gone' });
     await expect(parts.locator('dt')).toHaveText(['Waiting', 'Safety', 'Service', 'Delivery', 'Not judged']);
-    await expect(parts).toContainText('All four threads wait.');
+    await expect(parts).toContainText('All four threads are waiting.');
     expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
     await page.keyboard.press('Escape');
     await expect(parts).toHaveCount(0);
@@ -148,7 +148,7 @@ test('in an embed, which has no dock, the badge opens its card by keyboard', asy
   await badge(page).press('Enter');
   const card = page.getByRole('dialog', { name: 'How the run has gone' });
   await expect(card.getByRole('term')).toHaveText(['Waiting', 'Safety', 'Service', 'Delivery', 'Not judged']);
-  await expect(card).toContainText('All four threads wait.');
+  await expect(card).toContainText('All four threads are waiting.');
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
   await page.keyboard.press('Escape');
   await expect(badge(page)).toBeFocused();

@@ -78,16 +78,16 @@ test('a replica that moves shows its snapshot in flight and then both halves of 
 }) => {
   test.slow();
   await openAt(page, 'az-move', '1s', 'inspector');
-  await goUntil(page, ['progress', 'snapshot up to \\d+ on its way']);
+  await goUntil(page, ['progress', 'snapshot up to \\d+ in flight']);
   const panel = inspector(page);
   await expect(panel.getByRole('table', { name: 'progress' })).toContainText(
     /snapshot: a snapshot.*snapshot up to \d+/,
   );
   await expect(panel.locator('dd').filter({ hasText: 'learners' })).toContainText('store 4');
-  await goUntil(page, ['members', '^voters until then']);
-  await expect(panel.locator('dd').filter({ hasText: 'voters to come' })).toContainText('store 4');
-  await expect(panel.locator('dd').filter({ hasText: 'voters until then' })).toContainText('store 3');
-  await expect(panel.locator('dd').filter({ hasText: 'to agree' })).toContainText('a majority of both');
+  await goUntil(page, ['members', '^outgoing voters']);
+  await expect(panel.locator('dd').filter({ hasText: 'incoming voters' })).toContainText('store 4');
+  await expect(panel.locator('dd').filter({ hasText: 'outgoing voters' })).toContainText('store 3');
+  await expect(panel.locator('dd').filter({ hasText: 'needed' })).toContainText('a majority of both');
   await expect(panel.getByRole('table', { name: 'progress' }).locator('tbody tr')).toHaveCount(3);
 });
 
@@ -117,7 +117,7 @@ test('a raft message tells every field in words @full', async ({ page }) => {
         .locator('dl')
         .filter({ has: page.locator('dt', { hasText: new RegExp(`: ${group}$`) }) })
         .first();
-      for (const name of ['from', 'to', 'epoch of the sender', 'term', ...(open.get(group) ?? [])])
+      for (const name of ['from', 'to', 'sender’s epoch', 'term', ...(open.get(group) ?? [])])
         await expect(list.locator('dd').filter({ hasText: name }).first()).toBeVisible();
       open.delete(group);
     }

@@ -52,5 +52,5 @@ for (const [story, at, shown] of [
     await openAt(page, story, at);
     await expect(page.locator('.stage-subject')).toContainText(shown);
     expect(await act(page, 'fault id=f fault=stall-disk process=store-2')).toBe('');
-    await expect(page.getByTitle('the disk of store 2 stalls').first()).toBeVisible();
+    await expect(page.getByTitle('the disk on store 2 is stalled').first()).toBeVisible();
   });

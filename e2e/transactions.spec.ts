@@ -58,7 +58,7 @@ test('a pill is inspected, locks another row and kills its own client', async ({
   await expect(sentence(page)).toContainText('3 locks have no client');
   await expect(strip(page).locator('[data-end=abandoned]')).toHaveCount(2);
   await choose('Inspect');
-  await expect(page.getByText('its client is gone, and its locks stay')).toBeVisible();
+  await expect(page.getByText('the client is down and its locks remain')).toBeVisible();
 });
 
 test('a held row makes others wait until it is committed, and one undo takes the click back @full', async ({

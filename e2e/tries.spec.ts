@@ -21,7 +21,7 @@ test('two remedies are compared by mouse, and a link and a saved page have both'
 
   const html = (await save(page, 'Save as a page')).toString();
   expect(html).toContain('&lt;b>Evict&lt;/b> &amp; wait');
-  expect(html).toMatch(/Timeline.*<svg.*The limits of the model.*href="[^"]*tries=/s);
+  expect(html).toMatch(/Timeline.*<svg.*Limitations of the model.*href="[^"]*tries=/s);
 
   await names.nth(1).click();
   await expect(tool.locator('[aria-current]')).toContainText('Kill capture B');
@@ -37,7 +37,7 @@ test('on the first screen, What would help? says that waiting is enough @full', 
   await page.getByRole('button', { name: 'What would help?', exact: true }).click();
   const tool = page.getByRole('tabpanel', { name: 'What if?' });
   await expect(tool.getByRole('status')).toHaveText(
-    /^For writes and lag, no try beats waiting: all is usual again after/,
+    /^For writes and lag, no mitigation beats waiting: the cluster recovers after/,
     SLOWLY,
   );
   await expect(tool.locator('details[open] pre')).toContainText('tiup cluster start');
@@ -48,7 +48,7 @@ test('What would help? names the cause, and its search goes on after Cancel', as
   await page.getByRole('button', { name: 'What would help?', exact: true }).click();
   const tool = page.getByRole('tabpanel', { name: 'What if?' });
   await expect(tool.getByRole('status')).toHaveText(/^“Evict leaders from store 3” is best/, SLOWLY);
-  await expect(tool).toContainText(/the link from capture B to store 3 is cut/);
+  await expect(tool).toContainText(/there is a network partition between capture B and store 3/);
   await expect(tool.locator('details[open] pre')).toContainText(/add evict-leader-scheduler.*Roll back/s);
   await tool.getByRole('button', { name: 'Try them too' }).click();
   await tool.getByRole('button', { name: 'Cancel' }).click();

@@ -61,7 +61,7 @@ test('a failure that no rule prevents has its commands and its harm, also from t
   await expect(headline(page)).toContainText(/^In this run, /);
   await expect(page.locator('.fork-saved')).toContainText('No single rule prevents this');
   await expect(page.locator('.fork')).toContainText(
-    /disk of store.[23] acknowledges what it has not written/,
+    /disk on store.[23] acknowledges writes that it has not persisted/,
   );
   expect((await axeOn(page).analyze()).violations).toEqual([]);
 });

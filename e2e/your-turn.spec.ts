@@ -115,7 +115,7 @@ for (const turn of YOUR_TURNS)
     test.slow();
     const demo = await demoOn(page, `${stepHref(turn)}?stop=${turn.stop}`);
     await expect(demo.press('Explode')).rejects.toThrow(/the switches are: .+; Start again$/);
-    await expect(demo.press('Start again')).rejects.toThrow('it cannot act now');
+    await expect(demo.press('Start again')).rejects.toThrow('it is disabled now');
     const question = await demo.sentence();
     const pressAt = async (index: number) => demo.press(await switchAt(page, index).innerText());
     const [one = 1, other = 0] = PRESSES[turn.name] ?? [];

@@ -139,7 +139,7 @@ test('a Region whose leader is only cut off is not said to have none', () => {
   ]);
   core.advance(3 * S);
   const sentence = latencySentence(slowest(core), core.frame());
-  expect(sentence).toMatch(/store 2 is cut off in zone 2\.$/);
+  expect(sentence).toMatch(/store 2 is isolated in zone 2\.$/);
   expect(sentence).not.toContain('no leader');
 });
 
@@ -168,7 +168,7 @@ test('slow disks show in the wait for Raft', () => {
   });
   const { write, sentence } = after('a-store-dies', S, slow('store-1'), slow('store-2'));
   expect(waitTotalsOf(write).find(({ is }) => is === 'raft')?.us).toBeGreaterThan(40_000);
-  expect(sentence).toMatch(/the disk of store [12] is 40 ms slower/);
+  expect(sentence).toMatch(/the disk on store [12] has 40 ms of extra latency/);
 });
 
 test('a write without a majority waits, and then fails', () => {

@@ -180,7 +180,7 @@ test.describe('other screens', () => {
     await page.addInitScript(() => localStorage.setItem('raftide.dock', '383'));
     await open(page, '#/wrong-remedy?t=4.5s');
     await page.getByRole('button', { name: 'What would help?', exact: true }).click();
-    await expect(page.locator('.tries output')).toContainText('all is usual again', SLOWLY);
+    await expect(page.locator('.tries output')).toContainText('the cluster recovers', SLOWLY);
     await page.setViewportSize({ width: 1366, height: 900 });
     await keep(page, 'tries', page.locator('.tries'));
   });

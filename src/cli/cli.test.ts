@@ -89,7 +89,7 @@ describe('run', () => {
     expect(out).toMatch(/^write {2,}4 {2,}1\.50 ms {2,}2\.00 ms {2,}3\.00 ms {2,}250 ms$/m);
     expect(out).toMatch(/^cdc {2,}— {2,}— /m);
     expect(out).toMatch(/2\.0 MiB between zones/);
-    expect(out).toMatch(/ok: 1 check held, every write was answered\n$/);
+    expect(out).toMatch(/ok: 1 check held, every write was acknowledged\n$/);
   });
 
   test('applies every override, in one document', async () => {
@@ -210,7 +210,7 @@ describe('run', () => {
     });
     expect([code, err]).toEqual([
       0,
-      "note: the story's step mergeRegion region=3 was not possible: PD has not heard from a leader of Region 3\n",
+      "note: the scenario's step mergeRegion region=3 was not possible: PD has not heard from a leader of Region 3\n",
     ]);
   });
 
@@ -221,13 +221,13 @@ describe('run', () => {
       'x.json': JSON.stringify({ v: 1, id: 'x', title: 'X', untilUs: '0.2s', commands, beats }),
     };
     const { err } = await cli(['run', 'x.json'], { files, real: true });
-    expect(err).toMatch(/^note: the caption "paused" never came: it waits for process.paused no. 1, .*\n$/);
+    expect(err).toMatch(/^note: the caption "paused" never appeared: it waits for process.paused no. 1, .*\n$/);
   });
 
   test('says with a link how to reproduce a bug of its own', async () => {
     const { code, err } = await cli(['run', 'first-light', '--seed', '5'], { script: { throws: true } });
     expect(code).toBe(1);
-    expect(err).toContain('the simulator is wrong here');
+    expect(err).toContain('internal simulator error');
     expect(err).toMatch(/reproduce it with: http:\/\/localhost:4173\/#\/first-light\?seed=5&r=[\w.-]+\n$/);
   });
 });
@@ -319,7 +319,7 @@ describe('a link that another model was made with', () => {
     const opened = await cli(['open', link, '--until', '2s'], { real: true });
     expect(opened.code).toBe(0);
     expect(opened.err).toMatch(
-      /^note: this link was made with another version of the model: from 0\.1 s on, or a little earlier, the run differs from the one its sender saw\n$/,
+      /^note: this link was made with another version of the model: from 0\.1 s, or a little earlier, the run differs from the one its sender saw\n$/,
     );
     const asked = await cli(['open', link, '--until', '2s', '--set', 'config.net.crossAzUs=900'], {
       real: true,
@@ -382,7 +382,7 @@ describe('compare', () => {
       [5, 2_000_000, [], 7],
       [5, 2_000_000, ['R-SORT'], 8],
     ]);
-    expect(out).toMatch(/^first-light, seed 5, timers: production\na: as it is\nb: --off R-SORT/m);
+    expect(out).toMatch(/^first-light, seed 5, timeouts: production\na: unchanged\nb: --off R-SORT/m);
     expect(out).toMatch(/^latency\.write\.p50Ms +1\.500 +1\.500 +1\.000$/m);
     expect(out).toMatch(/^downstream\.missing +0 +0 +—$/m);
     const json = await cli([...argv, '--b', '', '--json']);
@@ -484,26 +484,26 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     [['compare', 'first-light', '--a', 'fast', '--b', ''], '--a "fast": expected flags, got "fast"'],
     [['compare', 'first-light', '--a', '--set "x', '--b', ''], '--a "--set \\"x": a closing " is missing'],
     [['compare', 'first-light', '--a', '', '--b', '--off R-SORTED'], '--b: --off R-SORTED: rules.off[0]: '],
-    [['sweep'], 'sweep: something is missing; usage: sweep <scenario> --seeds 0..999'],
+    [['sweep'], 'sweep: an argument is missing; usage: sweep <scenario> --seeds 0..999'],
     [['sweep', 'first-light'], 'sweep: --seeds is missing; expected a range such as 0..999'],
     [['sweep', 'first-light', '--seeds', '0..9', '--seed', '1'], 'sweep: --seed is for one run'],
     [
       ['sweep', 'first-light', '--seeds', '0..9', '--shard', '4/4'],
       '--shard: expected i/n with i from 0 to n − 1, such as 0/4, got "4/4"',
     ],
-    [['exhibit', 'R-SORTT'], 'no rule "R-SORTT" with a story (did you mean R-SORT'],
-    [['exhibit', '--seeds', '9..0'], '--seeds: 9..0 goes backwards'],
-    [['sweep', 'first-lite', '--seeds', '0..9'], 'no story, file or link "first-lite"'],
+    [['exhibit', 'R-SORTT'], 'no rule "R-SORTT" with a scenario (did you mean R-SORT'],
+    [['exhibit', '--seeds', '9..0'], '--seeds: 9..0 is in descending order'],
+    [['sweep', 'first-lite', '--seeds', '0..9'], 'no scenario, file or link "first-lite"'],
     [['inspect', 'no.json'], 'no.json: there is no such file'],
-    [['inspect', 'broken.json', '--document'], 'broken.json: cut or damaged in line 1'],
-    [['run'], 'run: something is missing; usage: run <scenario>'],
+    [['inspect', 'broken.json', '--document'], 'broken.json: truncated or corrupted at line 1'],
+    [['run'], 'run: an argument is missing; usage: run <scenario>'],
     [['run', 'first-light', 'extra'], 'run: too much: "extra"; usage: run <scenario>'],
-    [['run', 'first-lite'], 'no story, file or link "first-lite" (did you mean first-light?)'],
+    [['run', 'first-lite'], 'no scenario, file or link "first-lite" (did you mean first-light?)'],
     [['run', 'nowhere.json'], 'nowhere.json: there is no such file'],
     [['run', 'broken.json'], 'broken.json: not valid JSON: '],
     [['run', 'wrong.json'], 'wrong.json: cluster.stores[1].az: expected one of az-1, az-2, az-3, got "az-9"'],
     [['run', 'melt.json'], 'commands[0]: no fault "melt-down"; there are partition-az'],
-    [['run', '#/run/v1.abcd'], 'link: damaged or cut short'],
+    [['run', '#/run/v1.abcd'], 'link: damaged or truncated'],
     [
       ['open', 'first-light'],
       'open: expected a link such as http://localhost:4173/#/first-light?seed=7, got "first-light"',
@@ -515,7 +515,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
       '--seed: expected a whole number from 0 to 9007199254740991, got "x"',
     ],
     [['run', 'first-light', '--seed', '1', '--seed', '2'], 'run: --seed: is given twice'],
-    [['run', 'first-light', '--json=yes'], 'run: --json: takes no value'],
+    [['run', 'first-light', '--json=yes'], 'run: --json: does not take a value'],
     [
       ['run', 'first-light', '--until', 'later'],
       '--until: expected a duration such as 60s, at most 1h, got "later"',
@@ -534,7 +534,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     ],
     [
       ['run', 'first-light', '--do', 'splitRegion region=3'],
-      '--do "splitRegion region=3": expected exactly one moment such as at=5s',
+      '--do "splitRegion region=3": expected exactly one time such as at=5s',
     ],
     [['run', 'first-light', '--do', 'at=1s explode'], '--do "at=1s explode": no action "explode"'],
     [
@@ -549,7 +549,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     [['url', 'first-light', '--at', 'x'], '--at: expected a duration such as 60s'],
     [['url', 'first-light', '--sel', '?'], '--sel: expected something like region:3, got "?"'],
     [['raft-interaction', 'nowhere.txt'], 'nowhere.txt: there is no such file'],
-    [['raft-fuzz', '--seeds', '9..1'], '--seeds: 9..1 goes backwards'],
+    [['raft-fuzz', '--seeds', '9..1'], '--seeds: 9..1 is in descending order'],
     [['raft-fuzz', '--seeds', 'all'], '--seeds: expected a range such as 0..999, got "all"'],
     [['raft-fuzz', '--jobs', '0'], '--jobs: expected a whole number from 1 to 256, got "0"'],
     [

@@ -127,7 +127,7 @@ describe('inspect --document --keep-names', () => {
       [region(1, '', 'xyz', [1], 1)],
       'regions.json: regions.0.end_key: expected hexadecimal digits, got "xyz"',
     ],
-    ['another cluster', STORES, [region(1, '', '', [5], 5)], 'No voter lies on a listed store'],
+    ['another cluster', STORES, [region(1, '', '', [5], 5)], 'No voter is on a listed store'],
     ['a gap', STORES, [REGIONS[0], REGIONS[1]], 'needs the whole key space'],
     ['a cut list', STORES, [REGIONS[1]], 'needs the whole key space'],
     ['region check', STORES, [{ id: 3, peers: [{ store_id: 1 }] }], 'Region 3 has no start_key'],

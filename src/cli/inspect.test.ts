@@ -36,7 +36,7 @@ test('a document has real names only when they are asked for', async () => {
 });
 
 test.each([
-  [['prose'], 'prose: nothing recognised; expected'],
+  [['prose'], 'prose: nothing recognized; expected'],
   [['dump', '--price', 'low'], '--price: expected dollars'],
   [['dump', '--zone-label', 'rack'], '(host, zone), got "rack"'],
   [['changefeed', '--document'], 'changefeed: A simulation needs every store'],

@@ -196,7 +196,7 @@ describe('transactions', () => {
   test('a history that a violation cuts short says so', async () => {
     const words = ['trace', ...LISTS, '--format', 'jepsen', '--set', 'stopOnViolation=true'];
     const cut = await cli([...words, '--off', 'R-TXN-CONFLICT-CHECK'], { files, real: true });
-    expect(cut.err).toMatch(/^the history is cut short at .* first violation/);
+    expect(cut.err).toMatch(/^the history is truncated at .* first violation/);
     expect((await cli(words, { files, real: true })).err).toBe('');
   });
 
@@ -204,7 +204,7 @@ describe('transactions', () => {
     const both = ['append', 'bank'].map((kind) => ({ kind, id: kind, endAtUs: '0.6s' }));
     const words = ['run', 'sql-sink', '--until', '2s', '--set', `workload=${JSON.stringify(both)}`];
     expect((await cli(words, { real: true })).out).toMatch(
-      /the sink’s format carries only tables.*\nNOT ok: target-contents violated/s,
+      /the sink’s format supports only tables.*\nNOT ok: target-contents violated/s,
     );
   });
 

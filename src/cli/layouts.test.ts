@@ -21,15 +21,15 @@ test('an outage is an answer', async () => {
 });
 
 test('the text says that a stop has no end', async () => {
-  expect((await cli(SMALL)).out).toMatch(/^city:a +a1 +no end +\d+ +- +6 of 6 +a person must start over/m);
+  expect((await cli(SMALL)).out).toMatch(/^city:a +a1 +no end +\d+ +- +6 of 6 +a person must rebuild the cluster/m);
 });
 
 test.each([
   [['three-zone'], 'did you mean three-zones'],
-  [['three-zones', '--only', 'capture'], '--only: no failure "capture" in these layouts'],
+  [['three-zones', '--only', 'capture'], '--only: no failure "capture" in these topologies'],
   [['--load', 'sql'], '--load: expected txn or raw'],
   [['--seeds', '1..999'], '--seeds: expected at most 200'],
-  [['both-directions'], 'both-directions cannot be run: both of its clusters take writes'],
+  [['both-directions'], 'both-directions cannot be run: both of its clusters accept writes'],
 ])('bad input gets one line: %j', async (words, line) => {
   const { code, err } = await cli(['layouts', ...words]);
   expect([code, err]).toEqual([2, expect.stringContaining(line)]);

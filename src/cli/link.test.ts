@@ -62,7 +62,7 @@ test('layouts runs those of the page’s link, under its load', async () => {
     load: 'raw',
     layouts: [{ id: 'three-zones' }, { id: 'two-cities-2-1' }],
   });
-  expect((await cli(['layouts', '#/layouts', 'standby'])).err).toContain('at most 4 layouts, got 5');
+  expect((await cli(['layouts', '#/layouts', 'standby'])).err).toContain('at most 4 topologies, got 5');
 });
 
 test('the link of a cell opens, however long the layout’s names are', async () => {

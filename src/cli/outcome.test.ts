@@ -21,33 +21,33 @@ describe('run', () => {
       0,
       [
         'safety    28 checks judged this run, and held',
-        'service   135 writes: 131 answered, 0 failed, 4 still waiting (the oldest 9.9 s)',
+        'service   135 writes: 131 acknowledged, 0 failed, 4 still waiting (the oldest 9.9 s)',
         '          no service for 9.9 s of 15 s, from az-1: Region 2 since 5.081 s, Region 5 since 5.560 s',
         'delivery  cf-1 following, 1.2 s behind, lacks nothing',
-        'waiting   Writes to Regions 2 and 5 wait for a repair: the link from client-1 to store-2 is cut.',
-        '            ← a request to Region 2 ← the link from client-1 to store-2 is cut (since 5.0 s)',
-        'degraded: no guarantee was broken, but 4 writes still wait',
+        'waiting   Writes to Regions 2 and 5 are waiting for a fault to be healed: there is a network partition between client-1 and store-2.',
+        '            ← a request to Region 2 ← there is a network partition between client-1 and store-2 (since 5.0 s)',
+        'degraded: no invariant was violated, but 4 writes still wait',
       ].join('\n'),
     ]);
   });
 
   test.each([
-    [BARE, 0, 'ok: 28 checks held, every write was answered, cf-1 follows'],
+    [BARE, 0, 'ok: 28 checks held, every write was acknowledged, cf-1 follows'],
     [
       [...BARE, '--do', CUT],
       1,
-      'degraded: no guarantee was broken, but 3 writes still wait, and 1 thread is stuck',
+      'degraded: no invariant was violated, but 3 writes still wait, and 1 thread is stuck',
     ],
-    [['rawkv-case-1', '--until', '1s'], 1, 'not judged: the run did not come to rest before its end'],
+    [['rawkv-case-1', '--until', '1s'], 1, 'not checked: the run did not quiesce before it ended'],
   ])('--strict %j exits with %i', async (words, code, last) => {
     const strict = await real('run', ...words, '--strict');
     expect([strict.code, lastLines(strict.out), (await real('run', ...words)).code]).toEqual([code, last, 0]);
   });
 
   test.each([
-    [[], 'ok: 17 checks held, every write was answered, but reader “nearest” had no answer for 6.1 s'],
-    [['--until', '9s'], 'but 2 reads still wait, and reader “nearest” has had no answer for 3.0 s'],
-    [['--until', '300ms'], 'no read has been answered'],
+    [[], 'ok: 17 checks held, every write was acknowledged, but reader “nearest” got no response for 6.1 s'],
+    [['--until', '9s'], 'but 2 reads still wait, and reader “nearest” has had no response for 3.0 s'],
+    [['--until', '300ms'], 'no read has completed'],
   ])('ends with the longest gap of its readers: %j', async (flags, words) => {
     expect(lastLines((await real('run', 'reads-zone-cut', ...flags)).out)).toContain(words);
   });
@@ -58,7 +58,7 @@ describe('run', () => {
       `at=0s fault id=d${n} fault=stall-disk process=store-${n}`,
     ]);
     const { out } = await real('run', 'first-light', '--until', '300ms', ...stalled);
-    expect(lastLines(out)).toContain('no write has been answered yet');
+    expect(lastLines(out)).toContain('no write has been acknowledged yet');
   });
 });
 
@@ -85,17 +85,17 @@ describe('compare', () => {
   test('does not call chance a difference, nor two outages well', async () => {
     const reroll = ['--a', '', '--b', "--do 'at=2s reroll salt=1'"];
     expect(firstLine((await real('compare', ...BARE, ...reroll)).out)).toMatch(
-      /^no difference beyond chance in service, .* cross-zone traffic$/,
+      /^no difference beyond noise in service, .* cross-zone traffic$/,
     );
     expect(firstLine((await real('compare', ...BARE, '--do', CUT, ...reroll)).out)).toMatch(
-      /^no difference beyond chance in .*: both are degraded$/,
+      /^no difference beyond noise in .*: both are degraded$/,
     );
   });
 
   test.each([
     [
       ['fr-vs-leader', '--until', '1.5s', '--a', '--set config.replication.mode=leader', '--b', ''],
-      /^b is better .* bytes between zones for each write/,
+      /^b is better .* bytes across zones per write/,
     ],
     [
       [
@@ -109,7 +109,7 @@ describe('compare', () => {
         '--b',
         '--set cluster.streaming.scope=view',
       ],
-      /^b is better .*: 1 view of mv restarted, not 4$/,
+      /^b is better .*: 1 view of mv restarted instead of 4$/,
     ],
   ])('names the effect of a design: %j', async (words, verdict) => {
     expect(firstLine((await real('compare', ...words)).out)).toMatch(verdict);
@@ -122,7 +122,7 @@ describe('sweep', () => {
     const { code, out } = await real('sweep', 'dr-undo', '--seeds', '0..7', '--do', 'at=3.1s disaster');
     expect([code, lastLines(out)]).toEqual([
       0,
-      '8 seeds: 5 judged, 0 failures, 8 with damage; 3 not judged (the recovery gave up)',
+      '8 seeds: 5 judged, 0 failures, 8 with damage; 3 not checked (the recovery gave up)',
     ]);
   });
 

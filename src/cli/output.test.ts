@@ -158,7 +158,7 @@ test('the report has a field for a stop at the memory budget', () => {
     return built.value.report();
   };
   expect([reportWith(1).stoppedBy, reportWith(1e9).stoppedBy]).toEqual(['memory', null]);
-  expect(reportText(reportWith(1))).toMatch(/^not judged: the memory budget stopped the run/m);
+  expect(reportText(reportWith(1))).toMatch(/^not checked: the memory budget stopped the run/m);
 });
 
 test('damage that the user chose is a warning in run and sweep, and no failure', async () => {

@@ -58,7 +58,7 @@ test('the moment of a link moves with its timers, there and back', async () => {
 
 test('a story that stages a race says that it may not happen', async () => {
   const { err } = await real('show', 'h1-transfer-without-flush', ...PRODUCTION);
-  expect(err).toMatch(/^note: .* stages a race .* may not happen\n$/);
+  expect(err).toMatch(/^note: .* depends on a race .* may not happen\n$/);
 });
 
 test('other timers are refused', async () => {

@@ -76,7 +76,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
     `{"level":"INFO","time":"2025/03/04 10:00:00.000 +00:00","message":"slow table","checkpointTs":${tsoSecondsAgo(600)},"resolvedTs":${tsoSecondsAgo(2)}}`,
     SINK,
   ],
-  ['a wait before the sink', slowTableLine(600, 590), 'It waits 9 min 50 s before the sink'],
+  ['a wait before the sink', slowTableLine(600, 590), 'Of that, 9 min 50 s is spent before the sink'],
   ['a slow sorter', slowTableLine(600, 590, [1, 2, 590]), 'The sorter adds 9 min 48 s.'],
   [
     'a lock',
@@ -86,7 +86,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
       lastEvent: '80ms',
       resolvedTs: tsoSecondsAgo(90),
     }),
-    'Region 52 is 1 min 30 s old. It holds table 108 back. Events arrive',
+    'Region 52 is 1 min 30 s old. It is blocking table 108. Events arrive',
   ],
   [
     'a dead subscription',
@@ -101,14 +101,14 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'a paused changefeed',
     changefeedText('stopped', 3_600),
-    'must go on before 2025-03-05 09:00:00 UTC',
-    'carries no time',
+    'must advance before 2025-03-05 09:00:00 UTC',
+    'output has no timestamp',
   ],
   [
     'a changefeed beyond its TTL, by the time of a log',
     changefeedText('stopped', 90_000) + SLOW,
     '1 d 1 h before',
-    'had to go on before',
+    'had to advance before',
   ],
   [
     'safe points one apart',
@@ -119,7 +119,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'TiDB held at the safe point of another',
     safePointText(['gc_worker', tsoSecondsAgo(60)], ['br', tsoSecondsAgo(60)]),
-    'br holds garbage collection',
+    'br is blocking GC',
     'never expires',
   ],
   [
@@ -136,7 +136,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'leaders 10 apart',
     storeOutputWithStatuses({ leader_count: 455 }, { leader_count: 445 }),
-    'PD leaves the leaders where they are',
+    'PD considers the leaders balanced',
   ],
   [
     'leaders 11 apart',
@@ -151,7 +151,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'an SQL table',
     '| STORE_ID | LEADER_COUNT | REGION_COUNT |\n| 1 | 90 | 99 |\n| 4 | 9 | 99 |',
-    'keeps leaders off store 4',
+    'is keeping leaders off store 4',
   ],
   [
     'no balancer',
@@ -161,7 +161,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'a full and a slow store',
     storeOutputWithStatuses({ available: '300GiB' }, { slow_score: 90 }),
-    'Store 1 counts as full',
+    'Store 1 is low on space',
     'Store 2 has a slow score of 90',
   ],
   [
@@ -172,7 +172,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
       {},
       {},
     ) + storeOutputWithStatuses({ state: 'Offline' }, {}, {}, {}),
-    '300 replicas left it in 10 min. At that rate it is empty in 20 min.',
+    '300 replicas moved off it in 10 min. At that rate it will be empty in 20 min.',
   ],
   [
     'the last store of a zone under isolation-level',
@@ -189,7 +189,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
       leader: JOINT[0],
       down_peers: [{ peer: JOINT[0] }, { peer: JOINT[3] }],
     }),
-    'Region 5 has lost the majority',
+    'Region 5 has lost a majority',
   ],
   [
     'a snapshot that does not arrive',
@@ -208,16 +208,16 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
     ]),
     'into Region 44, and first moves 1 replica',
   ],
-  ['merges switched off', setting({ 'merge-schedule-limit': 0 }), 'PD merges nothing'],
+  ['merges switched off', setting({ 'merge-schedule-limit': 0 }), 'PD is not merging Regions'],
   [
     'one hot Region',
     pdCtlOutput('hot read', { as_leader: { 1: heat(1_000, 900), 2: heat(10) } }),
-    'Region 50 alone makes 90 % of the reads',
+    'Region 50 alone accounts for 90 % of the reads',
   ],
   [
     'several hot Regions',
     pdCtlOutput('hot write', { as_leader: { 1: heat(900, 300, 300), 2: heat(100) } }),
-    'Store 1 takes 90 % of the writes',
+    'Store 1 handles 90 % of the writes',
   ],
   ['a mistyped label', STORES.replace('"zone"', '"zone."'), 'The zone of store 1: the label zone is missing'],
   ['an error', 'Failed to get store: connection refused', 'did not reach its server'],

@@ -146,7 +146,7 @@ export const TROUBLESHOOTING_TEST_CASES: readonly (readonly [
   [
     'why a store stays Offline',
     storeOutputWithStatuses({}, {}, { state: 'Offline' }),
-    'Store 3 stays Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
+    'Store 3 is stuck Offline: no store can take its replicas. It needs 3 other stores Up, and has 2.',
   ],
   [
     'what stops when a zone dies',
@@ -156,29 +156,29 @@ export const TROUBLESHOOTING_TEST_CASES: readonly (readonly [
   [
     'what crosses zones',
     pdCtlRegionOutput(EXAMPLE_CLUSTER) + pdCtlStoreOutput(EXAMPLE_CLUSTER),
-    'Replication sends 304 MB a minute between zones, for 154 MB written.',
+    'Replication sends 304 MB per minute across zones, for 154 MB written.',
   ],
   [
     'why one node slows everybody',
     logLine('[store 5] handle 9 pending peers include 9 ready, 4 entries, 20 messages and 0 snapshots', {
       takes: 5_200,
     }),
-    'Store 5 stood still for 5.2 s over 4 log entries: its disk or its CPU stalled.',
+    'Store 5 was stuck for 5.2 s over 4 log entries: its disk or its CPU stalled.',
   ],
   [
-    'who holds garbage collection',
+    'what is blocking GC',
     safePointText(['gc_worker', tsoSecondsAgo(600)], ['ticdc-7', tsoSecondsAgo(7_200), 3_600]),
-    'ticdc-7 holds garbage collection at 2025-03-04 08:00:00 UTC.',
+    'ticdc-7 is blocking GC at 2025-03-04 08:00:00 UTC.',
   ],
   [
     'how long the lag lasts after a restart',
     storeOutputWithStatuses({ leader_count: 300 }, { leader_count: 540 }) +
       logLine('cdc resolver initialized and schedule resolver ready', { takes: '40.2s', region_id: 52 }),
-    'After a restart of store 2, TiCDC scans up to 540 Regions again: 1 min 30 s of lag if a scan takes one second.',
+    'After a restart of store 2, TiCDC rescans up to 540 Regions: 1 min 30 s of lag if a scan takes one second.',
   ],
   [
-    'which actor holds the barrier',
+    'which actor is blocking the barrier',
     AWAIT_TREE,
-    'Actor 8 holds the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
+    'Actor 8 is blocking the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
   ],
 ];

@@ -29,7 +29,7 @@ test.each([0, 2])('a PD that knows %i of 10 leaders may have restarted', (report
     expect(factsOf(texts).filter(({ state }) => state === 'broken')).toEqual([]);
     expect(findingsText(...texts)).toMatch(/PD may have restarted.*too few of the leaders/);
   }
-  expect(findingsText(...both)).toContain('If z2 dies, no Region stops. How many leaders move is unknown.');
+  expect(findingsText(...both)).toContain('If z2 dies, no Region stops. The number of leaders that would move is unknown.');
   expect(planClusterChange(clusterFromTexts(...both), 'restart')).toEqual({
     ok: false,
     error: ['plan.unreported'],
@@ -51,6 +51,6 @@ test('beside a dead store, a missing leader is still broken', () => {
 
 test('unsafe recovery is not suggested for Regions that have their majority', () => {
   const answer = findingsText(...restarted(0, 'Offline'));
-  expect(answer).toContain('Store 3 stays Offline because');
+  expect(answer).toContain('Store 3 is stuck Offline because');
   expect(answer).not.toContain('unsafe');
 });

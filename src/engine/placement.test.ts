@@ -149,7 +149,7 @@ describe('a zone that should lead', () => {
     });
     expect(parsed({ leaderAz: 'az-3', stores: SIX_STORES.slice(0, 4) })).toEqual({
       ok: false,
-      error: 'cluster.leaderAz: expected a zone with a store that can lead, got "az-3"',
+      error: 'cluster.leaderAz: expected a zone with a store that can have leaders, got "az-3"',
     });
   });
 });
@@ -187,7 +187,7 @@ describe('a store that leaves', () => {
     const scenario = parsed(regionsOn([1, 3, 5], 5, 30), { storeLimitPerMinute: 60 });
     const run = started(scenario, '1s deleteStore store=1');
     run.at(1.5);
-    expect(run.reasons(5)).toContain('Region 5 waits for store 2, whose store limit is used up');
+    expect(run.reasons(5)).toContain('Region 5 is waiting for store 2, whose store limit is exhausted');
     expect(run.layoutAt(8)).toEqual(Array(5).fill('2 3* 5'));
     expect(run.operators()).toHaveLength(5);
   });
@@ -196,7 +196,7 @@ describe('a store that leaves', () => {
     const scenario = parsed(regionsOn([1, 3, 5], 1, 0), { maxStoreDownUs: 6 * S });
     const run = started(scenario, '0.1s kill process=store-2', '3s deleteStore store=1');
     expect(run.layoutAt(5)).toEqual(['1 3* 5']);
-    expect(run.reasons(1)[0]).toMatch(/waits for store 2, .* disconnected/);
+    expect(run.reasons(1)[0]).toMatch(/is waiting for store 2, .* disconnected/);
     expect(run.layoutAt(8)).toEqual(['3* 4 5']);
   });
 
@@ -280,7 +280,7 @@ describe('placement rules', () => {
       parsed({ ...regionsOn([1, 3, 5], 1, 0), placement }, { schedulers: ['merge-checker'] }),
     );
     expect(run.layoutAt(8)).toEqual(['1 3* 5', '1* 3 4 5L']);
-    expect(run.reasons(run.at(8)[0]?.id ?? 0)[1]).toMatch(/another range of the placement rules/);
+    expect(run.reasons(run.at(8)[0]?.id ?? 0)[1]).toMatch(/is under different placement rules/);
   });
 
   it('replace TiFlash learners only on TiFlash stores, which get nothing else', () => {
@@ -342,9 +342,9 @@ describe('placement rules', () => {
 
   it.each([
     [{ rules: [TIFLASH] }, 'rules: expected at least one leader or voter'],
-    [{ rules: [voters(3, { endKey: 'm' })] }, 'leader or voter for the keys from "m" on'],
+    [{ rules: [voters(3, { endKey: 'm' })] }, 'leader or voter for the keys starting at "m"'],
     [{ rules: [voters(2, { role: 'leader' })] }, 'at most one leader, got 2'],
-    [{ rules: [voters(3), voters(1)] }, 'rules[1].id: expected an id of its own'],
+    [{ rules: [voters(3), voters(1)] }, 'rules[1].id: expected a unique ID'],
     [{ rules: [voters(4, { isolationLevel: 'zone' })] }, 'the 4 replicas of rule pd/default, got 3'],
     [{ rules: [voters(3), { ...TIFLASH, role: 'voter' }] }, 'the role learner in tiflash/table'],
     [{ rules: [voters(3, { constraints: [{ key: 'zone', op: 'in' }] })] }, 'expected values'],
@@ -375,7 +375,7 @@ describe('the limit on removals', () => {
   it('holds for a store that is down, where a replica counts a fifth', () => {
     const run = started(crowded({ limits: { removePeer: 12 } }), '0s kill process=store-1');
     expect([3.5, 8.5].map((seconds) => begunBy(seconds, run))).toEqual([5, 10]);
-    expect(run.reasons(20)).toContain('Region 20 waits for store 1, whose store limit is used up');
+    expect(run.reasons(20)).toContain('Region 20 is waiting for store 1, whose store limit is exhausted');
   });
 
   it('holds for the surplus replicas of a store that is down', () => {

@@ -21,7 +21,7 @@ const SENTENCES: readonly (readonly [TraceEvent, string])[] = [
   ],
   [
     { kind: 'raft.role-changed', region: 3, store: 1, peer: 31, term: 6, role: 'candidate', lead: 0 },
-    'Region 3: store 1 asks for votes in term 6',
+    'Region 3: store 1 requests votes in term 6',
   ],
   [
     {
@@ -82,11 +82,11 @@ const SENTENCES: readonly (readonly [TraceEvent, string])[] = [
   ],
   [
     { kind: 'cdc.resolved', store: 2, ts: ts(262_144 * 12_480 + 7), regions: [3], requestIds: [1] },
-    'Store 2 publishes the resolved ts 12 480 ms · 7 for Region 3',
+    'Store 2 publishes the resolved ts 12,480 ms, logical 7 for Region 3',
   ],
   [
     { kind: 'cdc.resolved', store: 2, ts: ts(5), regions: [1, 2, 3, 4, 5], requestIds: [1, 2, 3, 4, 5] },
-    'Store 2 publishes the resolved ts 0 ms · 5 for 5 Regions',
+    'Store 2 publishes the resolved ts 0 ms, logical 5 for 5 Regions',
   ],
   [
     {

@@ -84,8 +84,8 @@ test.each([
   ['mysql://db/?write-timeout=soon', 'write-timeout: expected a duration such as 30s'],
   ['oracle://db', 'unsupported scheme: oracle'],
   ['nonsense', 'expected scheme://host/path?parameters'],
-  ['mysql://root:hunter2@db/', 'a URI with a secret'],
-  ['s3://b/p?protocol=csv&secret-access-key=hunter2', 'a URI with a secret'],
+  ['mysql://root:hunter2@db/', 'URIs with secrets are rejected'],
+  ['s3://b/p?protocol=csv&secret-access-key=hunter2', 'URIs with secrets are rejected'],
 ])('refuses %s', (uri, words) => {
   const result = parseSinkUri(uri);
   expect(result.ok).toBe(false);
@@ -129,7 +129,7 @@ test.each([
 
 test('names the parameters that have no effect', () => {
   expect(ignoredParameters('kafka://q/t?protocol=canal-json&partiton-num=1&kafka-version=2.4.0')).toBe(
-    'not modelled, and so ignored: partiton-num, kafka-version',
+    'not modeled, and so ignored: partiton-num, kafka-version',
   );
   expect(ignoredParameters('mysql://db/?worker-count=2&safe-mode=true')).toBeNull();
 });

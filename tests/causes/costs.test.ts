@@ -73,7 +73,7 @@ test('a lost majority names both failures, in the sentence, the bar and the wate
     '2.3s fault id=f fault=partition-az az=az-2',
     '3.75s kill process=store-3',
   ]);
-  const [frame, both] = [core.frame(), 'store 2 is cut off in zone 2, and store 3 is down'];
+  const [frame, both] = [core.frame(), 'store 2 is isolated in zone 2, and store 3 is down'];
   expect(stripMarkup(describeCurrentWait(frame) ?? '')).toBe(
     `No Region has a majority of replicas: ${both}.`,
   );

@@ -25,7 +25,7 @@ test('refused writes are time without service, with their cause, until timestamp
   expect(service.waits).toMatchObject([{ refused: true, cause: { who: ['pd-1'], end: 'restart' } }]);
   expect(service.latency?.count).toBe(service.offered - service.failed);
   const { plain } = narrateRun(engine, STORY);
-  expect(plain).toMatch(/^You killed pd-1\. Writes to .* fail for lack of timestamps: pd-1 is down\. In/);
+  expect(plain).toMatch(/^You killed pd-1\. Writes to .* are failing because no timestamps are available: pd-1 is down\. In/);
   expect(plain).toContain(`In the whole run, ${service.failed} writes have failed or timed out.`);
   engine.advance(7 * US_PER_S);
   expect(engine.frame().outcome.service.gaps.filter(({ untilMs }) => untilMs === null)).toEqual([]);
@@ -37,7 +37,7 @@ test('a run whose writes fail is introduced as worse, and not as faster', () => 
   const effects = differencesBetweenRuns(a, b);
   const text = comparisonVerdictText(effects.ok ? effects.value : [], a.outcome, b.outcome, false);
   expect(text).toMatch(/^b is worse/);
-  expect(text).toContain(`${b.outcome.service.failed} writes failed, not 0`);
+  expect(text).toContain(`${b.outcome.service.failed} writes failed instead of 0`);
   expect(text).not.toMatch(/better|on average/);
 });
 
@@ -63,5 +63,5 @@ test('a lock timeout is a failed write, and one locked row is no outage of its R
 test('a run that ends inside an outage says so in its last line', () => {
   const story = storyOf('a-store-dies', { untilUs: 6 * US_PER_S });
   const line = resultLine(playToEnd(story, [], ['config.raft.electionTicks=200']).report().outcome);
-  expect(line).toMatch(/writes still wait.*the run ends in an outage: no service for Region/);
+  expect(line).toMatch(/writes still wait.*the run ends in an outage: Region/);
 });

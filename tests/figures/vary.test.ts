@@ -63,7 +63,7 @@ test('a broken point exits with 1, and a flat line is called so', async () => {
   const { code, out } = await run(
     "vary ack-before-disk --over config.ticdc.sessionTtlUs=3s,5s --against '--off R-ACK-AFTER-PERSIST'",
   );
-  expect(out).toMatch(/3s +baseline +— +— +broken +A guarantee is broken: /);
+  expect(out).toMatch(/3s +baseline +— +— +broken +An invariant was violated: /);
   expect(out).toContain('line own: These runs are identical');
   expect(code).toBe(1);
 });
@@ -73,8 +73,8 @@ test.each([
     'sql-sink --set workload.0.endAtUs=1s --set commands=[] --over config.ticdc.sinkWorkers=1,4',
     /These runs are identical/,
   ],
-  ['one-write --over config.net.crossAzUs=1ms,2ms', /another figure. \w+P50Ms ranges from/],
-  ['one-write --over seed=1,2 --figures rpoMs,worstLagMs', /Neither figure was measured/],
+  ['one-write --over config.net.crossAzUs=1ms,2ms', /another metric. \w+P50Ms ranges from/],
+  ['one-write --over seed=1,2 --figures rpoMs,worstLagMs', /Neither metric was measured/],
   ['one-write --over config.disk.fsyncUs=500us,520us', /withoutServiceMs .*, but one seed cannot/],
   ['ycsb-a --until 0.1s --over workload.threads=1,2', /targetOpsPerS throttles/],
 ])('vary %s says why its line is flat', async (line, words) => {
@@ -124,7 +124,7 @@ test('a formula stays text in CSV', async () => {
 
 test.each([
   ['one-write', 'one-write has no dial'],
-  ['ycsb-a --timers production', 'no dial with other timers'],
+  ['ycsb-a --timers production', 'no dial with different timeouts'],
   ['ycsb-a --over workload.thread=1,2', 'did you mean'],
   ['ycsb-a --over workload.threads=1,many', 'workload.threads=many'],
   ['ycsb-a --over workload.threads=1', 'expected 2 to 12 values, got 1'],
@@ -185,7 +185,7 @@ test('a curve over an ignored parameter says so, and does not blame the seed', a
       `vary sql-sink --until 1.5s --over 'cluster.changefeeds.0.sink=mysql://db/?${name}=1,mysql://db/?${name}=16'`,
     );
   const { out, err } = await over('workers');
-  expect(err.match(/not modelled, and so ignored: workers/g)).toHaveLength(1);
+  expect(err.match(/not modeled, and so ignored: workers/g)).toHaveLength(1);
   expect(out).toMatch(/on one seed\nThe simulated sink ignores workers/);
   expect((await over('worker-count')).out).not.toContain('ignores');
 });

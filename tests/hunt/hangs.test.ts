@@ -156,7 +156,7 @@ describe('expectRecovery', () => {
 describe('a trial', () => {
   test('fails where a majority is gone for good, and shrinks to that', () => {
     const { failure, scenario } = trialOf(small(LOST_MAJORITY, { workload: [] }), true);
-    expect(failure?.words).toMatch(/Region \d+ does not serve/);
+    expect(failure?.words).toMatch(/Region \d+ is unavailable/);
     const shrunk = shrinkFailingScenario(must(scenario, 'a document'), must(failure, 'a failure'));
     expect(shrunk.scenario.commands.map((each) => each.do)).toEqual([
       'loseDisk',

@@ -95,7 +95,7 @@ describe('a visitor who leaves the script', () => {
   });
 
   it.each([
-    ['drainCapture process=capture-b', 'chose to move all spans away from capture B'],
+    ['drainCapture process=capture-b', 'chose to move all spans off capture B'],
     ['heal id=f', 'repaired the link between capture B and store 3'],
   ])('has the remedy %s measured against its incident, however soon it comes', (remedy, did) => {
     const { plain, experiment } = visit(

@@ -62,7 +62,7 @@ test.each([
   ['kill process=store-3', 'restart process=store-3', 'Restart store 3'],
   ['pause process=pd-1', 'resume process=pd-1', 'Resume pd-1'],
   ['killAz az=az-3', 'restartAz az=az-3', 'Power on zone 3'],
-  ['fault id=f fault=stall-disk process=store-2', 'heal id=f', 'Heal: the disk of store 2 stalls'],
+  ['fault id=f fault=stall-disk process=store-2', 'heal id=f', 'Heal: the disk on store 2 is stalled'],
   ['pauseChangefeed changefeed=cf-1', 'resumeChangefeed changefeed=cf-1', 'Resume changefeed cf-1'],
   ['evictLeader store=2', 'evictLeader store=2 state=off', 'Let store 2 lead again'],
 ])('after “%s” and a click, a button replaces the script’s “%s”', (fault, repair, label) => {

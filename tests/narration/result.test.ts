@@ -46,9 +46,9 @@ test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes 
 test.each([
   [
     'reads-zone-cut',
-    /Reader “nearest” had no answer for 6\.1 s, from 6\.0 s on\. All \d+ checks that apply held/,
+    /Reader “nearest” got no response for 6\.1 s, starting at 6\.0 s\. All \d+ checks that apply held/,
   ],
-  ['reads-too-old', /Reader “far” has had no answer for 3\.0 s\. 59 reads failed\..* degraded\.$/],
+  ['reads-too-old', /Reader “far” has had no response for 3\.0 s\. 59 reads failed\..* degraded\.$/],
 ])('the end of %s does not hide what readers lacked', async (id, words) => {
   expect(await resultAtEnd(must(libraryDoc(id), 'a story'))).toMatch(words);
 });

@@ -20,12 +20,12 @@ test.each([
   [['3s kill process=client-1'], 'You killed client-1. No writes are being sent.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'No Region has a majority of replicas: the disk of store 1 is stalled, and the disk of store 2 is stalled.',
+    'No Region has a majority of replicas: the disk on store 1 is stalled, and the disk on store 2 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
     ['3s fault id=f fault=stall-disk process=r-store-101'],
-    'the downstream store. Changefeed cf-1 waits for a repair.',
+    'the downstream store. Changefeed cf-1 waits for a fault to be healed.',
   ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
   expect(sentenceAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
@@ -66,14 +66,14 @@ test.each([
     9,
     [CUT, '6s kill process=store-2'],
     'degraded',
-    /No Region has a majority of replicas: store 2 is down, and store 3 is cut off in zone 3\. Two readers get no answer/,
+    /No Region has a majority of replicas: store 2 is down, and store 3 is isolated in zone 3\. Two readers get no answer/,
   ],
-  [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” had no answer for \d\.\d s/],
+  [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” got no response for \d\.\d s/],
   [
     9,
     ['6s setReads reader=stale stalenessUs=200ms'],
     'ok',
-    /Reads of “stale” take \d\d ms on average, not 0\.\d ms; a read/,
+    /Reads of “stale” take \d\d ms on average instead of 0\.\d ms; a read/,
   ],
 ])('at %i s after %j the sentence speaks of readers', (seconds, script, result, words) => {
   expect(sentenceAt(seconds, script, READERS)).toEqual([result, expect.stringMatching(words)]);

@@ -102,7 +102,7 @@ test('a command on a span is named, and not folded like a request', () => {
   const needs = { all: [0], commands: [0], isProved: true };
   const description = describeFailureFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
   expect(description.needs.named).toEqual([
-    'move the span of cf-1 that holds "store-2" to capture B (0.000 s)',
+    'move the span of cf-1 that contains "store-2" to capture B (0.000 s)',
   ]);
 });
 

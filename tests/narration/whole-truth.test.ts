@@ -75,7 +75,7 @@ test('the headline and the bar count every Region that waits', () => {
     );
     expect(new Set(named).size, words).toBeGreaterThanOrEqual(waiting.size);
   }
-  expect([...reported]).toContain('Writes to 6 Regions wait for an election.');
+  expect([...reported]).toContain('Writes to 6 Regions are waiting for an election.');
   expect([...bars]).toContain('; 6 Regions have no leader');
 });
 
@@ -89,7 +89,7 @@ test('the headline names every reader that waits', () => {
   engine.advance(15 * US_PER_S);
   expect(engine.frame().outcome.reads?.waits).toHaveLength(3);
   expect(narrateRun(engine, storyOf('reads-three-ways')).plain).toContain(
-    'Readers “leader”, “nearest” and “stale” wait',
+    'Readers “leader”, “nearest” and “stale” are waiting',
   );
 });
 

@@ -123,7 +123,7 @@ test('redo into an SQL database writes each row by the schema of its commit ts',
   expect(readAllTables(mirror)).toEqual(then);
   expect(then['bank.ledger']?.[0]).toEqual(['id', 'amount', 'fee']);
   expect(run.violated).toEqual([]);
-  expect(run.type('recover way=redo')).toBe('the database answers with error 1146 (no such table)');
+  expect(run.type('recover way=redo')).toBe('the database returned error 1146 (no such table)');
 });
 
 test('both modes reach the same state from random histories, also when cut short after any transaction and begun again', () => {

@@ -67,7 +67,7 @@ test('lying disks have no rule, but their commands and their harm', async () => 
   const { rule, lines, both } = await why(scenario);
   expect([rule, both.searched.untried]).toEqual([null, 0]);
   expect(lines[0]).toMatch(/^In this run, /);
-  expect(lines.join('\n')).toMatch(/disk of store.[23] acknowledges what it has not written/);
+  expect(lines.join('\n')).toMatch(/disk on store.[23] acknowledges writes that it has not persisted/);
   // Asked about a rule that is not to blame, it does not say that nothing broke.
   expect(await runWithAndWithoutRule(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
     value: { violation: { check: both.violation.check } },

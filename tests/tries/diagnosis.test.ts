@@ -177,7 +177,7 @@ test('a database at the limit of its CPU is named, and not the capture', async (
   const fields = { cluster: replicatingTo(MYSQL), config: { database: { cores: 1, rowUs: '16ms' } } };
   const load = { ...BANK, threads: 2, accounts: 100, thinkUs: '200ms' };
   const { cause, verdict } = await compared(incident(fields, load, ['3s setLoad times=4']), 12, NO_SEARCH);
-  expect(cause + verdict).toContain('the CPU of mysql-1 is saturated');
+  expect(cause + verdict).toContain('the CPU on mysql-1 is saturated');
   expect(cause + verdict).not.toContain('capture-a');
 });
 

@@ -31,7 +31,7 @@ test('removing the changefeed or the load is no recovery, and an outage counts a
   ]);
   expect(order.slice(3).map(([, recovers]) => recovers)).toEqual([false, false]);
   expect(tries[1]?.recoveredAfterMs).toBeLessThan(tries[0]?.recoveredAfterMs ?? 0);
-  expect(verdict).toMatch(/^“kill process=capture-b” is best: .* The price: capture-b stays down\./);
+  expect(verdict).toMatch(/^“kill process=capture-b” is best: .* Side effects: capture-b stays down\./);
 });
 
 test('a slow disk is not usual, although the lag looks so', async () => {
@@ -50,7 +50,7 @@ test('a dead store has not recovered before its lag has had time to grow, and a 
     recoveredAfterMs: expect.toSatisfy((ms: number) => ms > 1_000) as unknown,
   });
   expect(verdict).toMatch(
-    /^For writes and lag, no try beats waiting.* With “restart.* still short of a replica/,
+    /^For writes and lag, no mitigation beats waiting.* With “restart.* still short of a replica/,
   );
   expect(tries.at(-1)?.notCarriedOut).toMatch(/would leave 2 stores/);
 });
@@ -79,13 +79,13 @@ test('an earlier repair wins when nothing else differs', async () => {
   });
   const plan = { scenario, at, tries, until: 8_000_000, base: null };
   const { report, columns } = orThrow(await triesComparison(plan));
-  expect(columns).toContain('Whole after');
+  expect(columns).toContain('Time to full replication');
   expect(report.best).toBe(1);
   // Store 3 died at 1.5 s, so PD declares it down at 7 s. With a limit of 1 s, the repair waits only for the leaders' reports at 5 s.
   expect(report.tries.map(({ wholeAfterMs }) => Math.floor((wholeAfterMs ?? Infinity) / 750))).toEqual([
     1, 4,
   ]);
   expect(report.verdict).toMatch(
-    /With “pdConfig.*”, all Regions are whole after .* max-store-down-time is set to 1s/,
+    /With “pdConfig.*”, all Regions are fully replicated after .* max-store-down-time is set to 1s/,
   );
 });

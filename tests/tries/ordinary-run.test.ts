@@ -31,7 +31,7 @@ test('a violation is named also for doing nothing, and fails the command', async
   );
   expect({ code, ok }).toEqual({ code: 1, ok: false });
   expect(named('Do nothing').violated).toContain('single-writer');
-  expect(verdict).toMatch(/^If nothing is done, single-writer.* violated\./);
+  expect(verdict).toMatch(/^Without intervention, single-writer.* violated\./);
 });
 
 test('a run that the memory budget stops claims nothing about the time that it did not play', async () => {
@@ -45,7 +45,7 @@ test('a run that the memory budget stops claims nothing about the time that it d
   expect(await limited(1_000)).toMatchObject({
     code: 1,
     out: expect.stringMatching(
-      /^The memory budget stopped the run at .*, before the tries begin\.\n$/,
+      /^The memory budget stopped the run at .*, before any mitigation was applied\.\n$/,
     ) as unknown,
   });
   const { code, out } = await limited(engine.memoryBytes / RUN_HEAP_SHARE / MEMORY_SHARE);
@@ -138,5 +138,5 @@ test('trouble that is built into the document is no all-clear, and is blamed on 
     ...['--try', 'resignOwner; at=5.5s drainCapture process=capture-a'],
   );
   expect(illWithoutIncident).toEqual(['cf-1']);
-  expect(verdict).toMatch(/^Raftide cannot tell what is usual.* capture-a[^.]*\.$/);
+  expect(verdict).toMatch(/^Raftide cannot tell what is normal.* capture-a[^.]*\.$/);
 });

@@ -15,7 +15,7 @@ import { RUN_KINDS } from '../run-kinds.ts';
 
 /** Tests that "Nothing is amiss" is reported for every run without an incident, and never for one with a lasting incident. */
 
-const ALL_CLEAR = /^Nothing is amiss/;
+const ALL_CLEAR = /^The cluster is healthy and needs no intervention/;
 const CASES = (TEST_ALL ? RUN_KINDS : partOf(RUN_KINDS)).flatMap((kind) =>
   (TEST_ALL ? [1, 2, 3] : [1]).map((seed) => ({ ...kind, seed })),
 );

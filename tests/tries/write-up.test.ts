@@ -46,20 +46,20 @@ test.each(Array.from({ length: drawsOf(2) }, (_, i) => i + 1))(
       `| ${cells.map((cell) => (typeof cell === 'number' ? formatRoundedMs(cell) : cell)).join(' | ')} |`;
     const expected = [
       untouched.recoveredAfterMs === null
-        ? row(14_000 - faultMs, 'The simulation ends, and the trouble is still there.')
-        : row(untouched.recoveredAfterMs, 'All is usual again.'),
-      row('Latency of writes', must(writes.slowestMs, 'a write')),
+        ? row(14_000 - faultMs, 'The simulation ends before the cluster recovers.')
+        : row(untouched.recoveredAfterMs, 'The cluster has recovered.'),
+      row('Write latency', must(writes.slowestMs, 'a write')),
       row('Lag of cf-1', must(untouched.worstLagMs, 'a lag')),
-      `Each remedy begins ${formatRoundedMs(waitMs)} after the fault.`,
+      `Each mitigation is applied ${formatRoundedMs(waitMs)} after the fault.`,
       gaps.length === 0
-        ? 'All keys keep their service'
+        ? 'All keys remain available'
         : `no service for ${formatRoundedMs(withoutServiceMs)}`,
       ...(gaps.length === 0
         ? []
         : [
             row(
               Math.max(...gaps.map(({ untilMs }) => untilMs ?? NaN)) - faultMs,
-              'All keys have service again.',
+              'All keys are available again.',
             ),
           ]),
     ];
@@ -72,10 +72,10 @@ test('a write-up tells of missing replicas, and of a recovery that is too young 
   const fault = ['--do', 'at=2s killAz az=az-2', '--at', '2.2s', '--try', 'resignOwner'];
   const text = await printed('tries', ...QUIET, ...fault, '--until', '7s', '--write-up', 'html');
   // Lag and writes are usual from 5.2 s on, and a recovery must last for 3 s.
-  expect(text).toContain('all looks usual after 5.0 s, but not yet for long enough to be sure.');
-  expect(text).toContain('After 5.0 s, Regions are still short of a replica.');
-  expect(text).toContain('The curves show: Lag.');
-  expect(text).not.toContain('still there');
+  expect(text).toContain('the cluster looks healthy after 5.0 s, but the simulation ends too soon to confirm a recovery.');
+  expect(text).toContain('After 5.0 s, Regions are still under-replicated.');
+  expect(text).toContain('Plotted metric: Checkpoint lag.');
+  expect(text).not.toContain('before the cluster recovers');
 });
 
 test('the write-up of a run without writes does not vouch for them', async () => {

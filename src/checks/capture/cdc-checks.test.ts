@@ -34,7 +34,7 @@ describe('snapshot and stream meet', () => {
 
   it('reports what lies in the snapshot and comes from the stream again', () => {
     expect(runCheck(scanStreamBoundaryCheck, cut().sent(1, 1, 11, 'a', 10)).words[0]).toContain(
-      'though it lies in its snapshot',
+      'though it is in its snapshot',
     );
   });
 
@@ -139,7 +139,7 @@ describe('resolved timestamps move on', () => {
   it('reports one that stands still while the leader commits', () => {
     const { words } = runCheck(resolvedTsProgressCheck, busy(changefeed(), 7, false));
     expect(words).toHaveLength(1);
-    expect(words[0]).toContain('has not risen for');
+    expect(words[0]).toContain('has not advanced for');
   });
 
   it('excuses it while a fault is active, while a write is in flight, and while PD is silent', () => {
@@ -229,7 +229,7 @@ describe('resolved timestamps move on', () => {
         .applied(1, 1, 6, '5:1');
     const words = runCheck(resolvedTsProgressCheck, busy(locked(3_000), 45, false)).words;
     expect(words).toHaveLength(1);
-    expect(words[0]).toContain('on b holds its resolved ts on store 1, though it expired 33');
+    expect(words[0]).toContain('on b is blocking its resolved ts on store 1, though it expired 33');
     expect(runCheck(resolvedTsProgressCheck, busy(locked(20_000), 45, false)).words).toEqual([]);
     // A capture restarts its wait for a lock when the resolved ts rises, as happens when an older lock is released.
     expect(
@@ -321,7 +321,7 @@ describe('memory of the event feeds', () => {
   it('accepts the quota and one message, and reports more', () => {
     expect(runCheck(sinkMemoryQuotaCheck, used(101_000)).words).toEqual([]);
     expect(runCheck(sinkMemoryQuotaCheck, used(120_000)).words).toEqual([
-      'Store 2 keeps 120000 bytes for captures that do not take them, with a quota of 100000',
+      'Store 2 buffers 120000 bytes for captures that are not receiving them, with a quota of 100000',
     ]);
   });
 

@@ -35,7 +35,7 @@ describe('checkpoint soundness', () => {
         .checkpoint(40),
     );
     expect(verdict.words).toEqual([
-      'Changefeed cf-1 published checkpoint 0 ms · 25, but the downstream cluster lacks key b written at 0 ms · 20: it has nothing there, and 1 more',
+      'Changefeed cf-1 published checkpoint 0 ms, logical 25, but the downstream cluster is missing key b written at 0 ms, logical 20: it has nothing there, and 1 more',
     ]);
     expect(verdict.violations[0]).toMatchObject({ check: 'checkpoint-soundness', n: 9 });
   });
@@ -62,7 +62,7 @@ describe('checkpoint soundness', () => {
       .mirrored('a', 6, 10)
       .checkpoint(20);
     expect(runCheck(checkpointSoundnessCheck, history).words[0]).toContain(
-      'it shows its version of 0 ms · 10',
+      'it shows the version at 0 ms, logical 10',
     );
   });
 
@@ -186,7 +186,7 @@ describe('downstream equality', () => {
     const verdict = runCheck(downstreamEqualityCheck, history);
     expect(verdict.words).toEqual([
       'The downstream cluster differs in 3 of 4 keys with nothing left in flight: 1 missing, 1 stale, 1 extra; ' +
-        'key a, written upstream at 0 ms · 12, shows the version of 0 ms · 9',
+        'key a, written upstream at 0 ms, logical 12, shows the version at 0 ms, logical 9',
     ]);
     expect(verdict.violations[0]).toMatchObject({ check: 'downstream-equality', region: 0, store: 0 });
   });

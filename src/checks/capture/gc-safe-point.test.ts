@@ -32,7 +32,7 @@ it('accepts subscriptions from the safe point on, and any before there is one', 
 
 it('reports one that begins where versions may be gone', () => {
   expect(runCheck(gcSafePointCheck, new Collected().upTo(10).from(9)).words).toEqual([
-    'Region 1: cf-1 subscribes on store 1 from 9 ms · 0, but versions up to 10 ms · 0 may have been collected',
+    'Region 1: cf-1 subscribes on store 1 from 9 ms, logical 0, but versions up to 10 ms, logical 0 may have been garbage collected',
   ]);
 });
 
@@ -69,7 +69,7 @@ it('reports the collection of the value that a row has at the safe point, and of
       .add(collectionOf(ms));
   expect(runCheck(gcSafePointCheck, collecting(3))).toMatchObject({ words: [], evaluations: 1 });
   expect(runCheck(gcSafePointCheck, collecting(5)).words).toEqual([
-    'Store 1 has collected t1_r0 of 5 ms · 0, which a read at the safe point 7 ms · 0 still needs',
+    'Store 1 has garbage collected t1_r0 at 5 ms, logical 0, which a read at the safe point 7 ms, logical 0 still needs',
   ]);
 });
 

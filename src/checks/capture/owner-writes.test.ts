@@ -51,7 +51,7 @@ describe('one owner writes the checkpoint', () => {
       .saved('capture-b', 524_288)
       .saved('capture-a', 786_432);
     expect(runCheck(ownerWritesCheck, history).words).toEqual([
-      'capture-a wrote checkpoint 3 ms · 0 of cf-1 to etcd, although capture-b became owner after it and writes there',
+      'capture-a wrote checkpoint 3 ms, logical 0 of cf-1 to etcd, although capture-b became owner after it and is already writing to etcd',
     ]);
   });
 
@@ -61,7 +61,7 @@ describe('one owner writes the checkpoint', () => {
       .saved('capture-a', 524_288, true)
       .saved('capture-a', 262_144);
     expect(runCheck(ownerWritesCheck, history).words).toEqual([
-      'The checkpoint of cf-1 in etcd went back from 2 ms · 0 to 1 ms · 0, which capture-a wrote',
+      'The checkpoint of cf-1 in etcd regressed from 2 ms, logical 0 to 1 ms, logical 0, which capture-a wrote',
     ]);
   });
 });

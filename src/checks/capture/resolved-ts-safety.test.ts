@@ -31,8 +31,8 @@ describe('resolved ts safety', () => {
       captured().resolved(1, 100, [1, 11]).write('a', 100).write('b', 60),
     );
     expect(verdict.words).toEqual([
-      'Region 1: the write of key a at 0 ms · 100 took effect on store 1 after store 1 had published resolved ts 0 ms · 100 for Region 1 at 0.007 s',
-      'Region 1: the write of key b at 0 ms · 60 took effect on store 1 after store 1 had published resolved ts 0 ms · 100 for Region 1 at 0.007 s',
+      'Region 1: the write to key a at 0 ms, logical 100 took effect on store 1 after store 1 had published resolved ts 0 ms, logical 100 for Region 1 at 0.007 s',
+      'Region 1: the write to key b at 0 ms, logical 60 took effect on store 1 after store 1 had published resolved ts 0 ms, logical 100 for Region 1 at 0.007 s',
     ]);
     expect(verdict.violations[0]).toMatchObject({ region: 1, store: 1, n: 8 });
   });
@@ -49,7 +49,7 @@ describe('resolved ts safety', () => {
       .resolved(1, 100, [1, 11])
       .region(3, 2, 'split-new', ['', 'g'], 2)
       .write('c', 80, 'v', { region: 3, store: 2, version: 2 });
-    expect(runCheck(resolvedTsSafetyCheck, history).words[0]).toContain('Region 3: the write of key c');
+    expect(runCheck(resolvedTsSafetyCheck, history).words[0]).toContain('Region 3: the write to key c');
   });
 
   it('takes the smaller of the subscribed and the store’s range', () => {
@@ -99,12 +99,12 @@ describe('resolved ts safety', () => {
       runCheck(resolvedTsSafetyCheck, captured().resolved(1, 100, [1, 11]).resolved(1, 90, [1, 11], [2, 12]))
         .words,
     ).toEqual([
-      'Region 1: store 1 published resolved ts 0 ms · 90 for request 11 after resolved ts 0 ms · 100',
+      'Region 1: store 1 published resolved ts 0 ms, logical 90 for request 11 after resolved ts 0 ms, logical 100',
     ]);
     expect(
       runCheck(resolvedTsSafetyCheck, captured().subscribed(1, 1, 20).resolved(1, 90, [1, 20])).words,
     ).toEqual([
-      'Region 1: store 1 published resolved ts 0 ms · 90 for request 20 before its scan was complete',
+      'Region 1: store 1 published resolved ts 0 ms, logical 90 for request 20 before its scan was complete',
     ]);
     const ended = captured().add({
       kind: 'cdc.error',
@@ -114,10 +114,10 @@ describe('resolved ts safety', () => {
       error: 'NotLeader',
     });
     expect(runCheck(resolvedTsSafetyCheck, ended.resolved(1, 90, [1, 11])).words).toEqual([
-      'Region 1: store 1 published resolved ts 0 ms · 90 for request 11 after it had ended',
+      'Region 1: store 1 published resolved ts 0 ms, logical 90 for request 11 after it had ended',
     ]);
     expect(runCheck(resolvedTsSafetyCheck, captured().resolved(1, 90, [1, 99])).words).toEqual([
-      'Region 1: store 1 published resolved ts 0 ms · 90 for request 99 that never subscribed',
+      'Region 1: store 1 published resolved ts 0 ms, logical 90 for request 99 without a subscription',
     ]);
   });
 
@@ -133,7 +133,7 @@ describe('resolved ts safety', () => {
 
   it('reports INITIALIZED twice', () => {
     expect(runCheck(resolvedTsSafetyCheck, captured().initialized(1, 1, 11)).words).toEqual([
-      'Region 1: store 1 said INITIALIZED for request 11 a second time',
+      'Region 1: store 1 sent INITIALIZED for request 11 a second time',
     ]);
   });
 
@@ -143,7 +143,7 @@ describe('resolved ts safety', () => {
     ).toEqual([]);
     expect(
       runCheck(resolvedTsSafetyCheck, captured().resolved(1, 100, [1, 11]).sent(1, 1, 11, 'a', 90)).words,
-    ).toEqual(['Region 1: store 1 sent key a at 0 ms · 90 for request 11 after resolved ts 0 ms · 100']);
+    ).toEqual(['Region 1: store 1 sent key a at 0 ms, logical 90 for request 11 after resolved ts 0 ms, logical 100']);
     const ended = captured().add({
       kind: 'cdc.error',
       store: 1,

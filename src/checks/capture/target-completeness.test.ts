@@ -31,8 +31,8 @@ test('reports each change that a checkpoint passed over', () => {
       .checkpoint(40, 'cf-2'),
   );
   expect(verdict.words).toEqual([
-    'Changefeed cf-2 published checkpoint 0 ms · 30, but its target lacks the change of a at 0 ms · 10',
-    'Changefeed cf-2 published checkpoint 0 ms · 40, but its target lacks the change of c at 0 ms · 40',
+    'Changefeed cf-2 published checkpoint 0 ms, logical 30, but its downstream is missing the change to a at 0 ms, logical 10',
+    'Changefeed cf-2 published checkpoint 0 ms, logical 40, but its downstream is missing the change to c at 0 ms, logical 40',
   ]);
 });
 

@@ -83,7 +83,7 @@ describe('log matching', () => {
       trace().appended(1, 1, 6, '5:1 5:2').appended(1, 2, 6, '5:1 5:77'),
     );
     expect(verdict.words).toEqual([
-      'Region 1, store 2: entry 7 of term 5 is another command than the entry with that index and term elsewhere',
+      'Region 1, store 2: entry 7 of term 5 has a different command from the entry with that index and term elsewhere',
     ]);
     expect(verdict.violations[0]).toMatchObject({ region: 1, store: 2, n: 1 });
   });
@@ -94,7 +94,7 @@ describe('log matching', () => {
       trace().appended(1, 1, 6, '5:1').appended(1, 2, 6, '6:2').appended(1, 3, 6, '5:3'),
     );
     expect(verdict.words).toHaveLength(1);
-    expect(verdict.words[0]).toContain('entry 6 of term 5 is another command');
+    expect(verdict.words[0]).toContain('entry 6 of term 5 has a different command');
   });
 
   it('reports equal entries with different ones before them', () => {
@@ -107,7 +107,7 @@ describe('log matching', () => {
         .appended(1, 2, 8, '7:4'),
     );
     expect(verdict.words).toEqual([
-      'Region 1, store 2: entry 8 of term 7 follows an entry of term 6, elsewhere it follows one of term 5: the logs differ before it',
+      'Region 1, store 2: entry 8 of term 7 follows an entry of term 6, but elsewhere it follows one of term 5: the logs differ before it',
     ]);
   });
 

@@ -25,7 +25,7 @@ describe('state machine safety', () => {
       trace().applied(3, 1, 6, '5:1 5:2').applied(3, 2, 6, '5:1 6:8'),
     );
     expect(verdict.words).toEqual([
-      'Region 3: store 2 applied another command at entry 7 (term 6) than store 1 (term 5)',
+      'Region 3: store 2 applied a different command at entry 7 (term 6) than store 1 (term 5)',
     ]);
     expect(verdict.violations[0]).toMatchObject({ check: 'state-machine-safety', region: 3, store: 2, n: 1 });
   });
@@ -54,7 +54,7 @@ describe('state machine safety', () => {
       'Region 1: a snapshot took store 1 back from entry 9 to entry 7',
     ]);
     expect(runCheck(stateMachineSafetyCheck, start().snapshot(1, 2, 8, 5)).words).toEqual([
-      'Region 1: store 2 took a snapshot that ends with entry 8 of term 5, where the entry of term 6 was applied',
+      'Region 1: store 2 applied a snapshot that ends with entry 8 of term 5, where the entry of term 6 was applied',
     ]);
     expect(runCheck(stateMachineSafetyCheck, start().applied(1, 2, 8, '6:3')).words).toEqual([
       'Region 1: store 2 skipped entries 6 to 7: it applied entry 8 next',
@@ -67,7 +67,7 @@ describe('state machine safety', () => {
     expect(runCheck(stateMachineSafetyCheck, start().applied(1, 1, 7, '5:2 5:3')).words).toEqual([]);
     expect(runCheck(stateMachineSafetyCheck, start().applied(1, 1, 8, '5:3')).words).toHaveLength(1);
     expect(runCheck(stateMachineSafetyCheck, start().applied(1, 1, 7, '5:9')).words).toEqual([
-      'Region 1: store 1 applied another command at entry 7 than before its restart',
+      'Region 1: store 1 applied a different command at entry 7 than it did before its restart',
     ]);
   });
 

@@ -32,7 +32,7 @@ describe('linearizability', () => {
   it('reports a stale read', () => {
     const history = one().put(2, 'a', '2', 20).got(3, 'a', '1', 10);
     expect(runCheck(linearizabilityCheck, history).words).toEqual([
-      'Key a: client-1 read “1”, and no order of this and of 0 other open operations explains it',
+      'Key a: client-1 read “1”, and no ordering of this and 0 other concurrent operations explains it',
     ]);
   });
 

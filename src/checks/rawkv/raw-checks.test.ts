@@ -16,7 +16,7 @@ describe('version uniqueness', () => {
   it('reports two proposals of one key at one timestamp', () => {
     const history = trace().write('a', 10, '1').write('a', 11, '2').write('a', 10, '3');
     expect(runCheck(versionUniquenessCheck, history).words).toEqual([
-      'Key a: two proposals took effect at 0 ms · 10, entry 6 of Region 1 and entry 8 of Region 1: which value it holds depends on the replica',
+      'Key a: two proposals took effect at 0 ms, logical 10, entry 6 of Region 1 and entry 8 of Region 1: its value depends on the replica',
     ]);
   });
 
@@ -44,14 +44,14 @@ describe('the chain of compare-and-swaps', () => {
   it('reports a swap whose timestamp is below the one it follows (H9)', () => {
     const history = swap(swap(trace(), 1, null, 'y', 11), 2, 'y', 'x', 10);
     expect(runCheck(casChainCheck, history).words).toEqual([
-      'Key a: the swap to “x” took effect after the one to “y”, but at 0 ms · 10, which is before 0 ms · 11: no client will read it',
+      'Key a: the swap to “x” took effect after the one to “y”, but at 0 ms, logical 10, which is before 0 ms, logical 11: no client will read it',
     ]);
   });
 
   it('reports a swap that expected something else', () => {
     const history = swap(swap(trace(), 1, null, 'x', 10), 2, null, 'y', 11);
     expect(runCheck(casChainCheck, history).words).toEqual([
-      'Key a: the swap to “y” at 0 ms · 11 expected nothing, although the swap before it had written “x”',
+      'Key a: the swap to “y” at 0 ms, logical 11 expected nothing, although the swap before it had written “x”',
     ]);
   });
 
@@ -74,10 +74,10 @@ describe('the key guard', () => {
 
   it('reports a stamp without a lock, and one that equals it', () => {
     expect(runCheck(memoryLockCheck, trace().stamped(1, 1, 7, 11).locked(1, 1, 7, 10)).words).toEqual([
-      'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its store holds no memory lock for it',
+      'Region 1: request 7 on store 1 got 0 ms, logical 11 for its data, while its store holds no memory lock for it',
     ]);
     expect(runCheck(memoryLockCheck, trace().locked(1, 1, 7, 11).stamped(1, 1, 7, 11)).words).toEqual([
-      'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its memory lock has the same timestamp: a resolved ts may reach it',
+      'Region 1: request 7 on store 1 got 0 ms, logical 11 for its data, while its memory lock has the same timestamp: a resolved ts could reach it',
     ]);
     expect(runCheck(memoryLockCheck, trace().locked(1, 2, 7, 10).stamped(1, 1, 7, 11)).words).toHaveLength(1);
   });
@@ -88,14 +88,14 @@ describe('the key guard', () => {
     const atOnce = trace().atOnce((history) => proposed(stamped(history)));
     expect(runCheck(memoryLockCheck, atOnce)).toMatchObject({ words: [], evaluations: 1 });
     expect(runCheck(memoryLockCheck, proposed(stamped(trace()))).words).toEqual([
-      'Region 1: request 7 on store 1 got 0 ms · 11 for its data, while its store holds no memory lock for it',
+      'Region 1: request 7 on store 1 got 0 ms, logical 11 for its data, while its store holds no memory lock for it',
     ]);
   });
 
   it('reports a lock that is dropped before the write was applied', () => {
     const early = proposed(trace().locked(1, 1, 7, 10).stamped(1, 1, 7, 11)).unlocked(1, 1, 7, 11);
     expect(runCheck(memoryLockCheck, early).words).toEqual([
-      'Region 1: store 1 dropped the memory lock of request 7 before its write at 0 ms · 11 was applied or refused',
+      'Region 1: store 1 released the memory lock of request 7 before its write at 0 ms, logical 11 was applied or rejected',
     ]);
     const refused = trace()
       .locked(1, 1, 7, 10)

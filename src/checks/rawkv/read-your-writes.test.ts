@@ -19,14 +19,14 @@ describe('read your writes', () => {
   it('reports a read that misses an acknowledged write', () => {
     const verdict = runCheck(readYourWritesCheck, written().got(2, 'a', null));
     expect(verdict.words).toEqual([
-      'Key a: client-1 read nothing, although “7” at 0 ms · 50 was acknowledged before the read began',
+      'Key a: client-1 read nothing, although “7” at 0 ms, logical 50 was acknowledged before the read started',
     ]);
     expect(verdict.violations[0]).toMatchObject({ check: 'read-your-writes', n: 5 });
   });
 
   it('reports an older value after a newer one was acknowledged', () => {
     const history = written().put(2, 'a', '8', 60).got(3, 'a', '7');
-    expect(runCheck(readYourWritesCheck, history).words[0]).toContain('read “7”, although “8” at 0 ms · 60');
+    expect(runCheck(readYourWritesCheck, history).words[0]).toContain('read “7”, although “8” at 0 ms, logical 60');
   });
 
   it('accepts the older value while the newer write is not acknowledged when the read begins', () => {

@@ -56,18 +56,18 @@ describe('a scan', () => {
   });
 
   it.each([
-    ['left out key b, which was there all the time', three().scan().found('a=1 c=3')],
+    ['omitted key b, which existed throughout the scan', three().scan().found('a=1 c=3')],
     ['left out key c', three().scan().found('a=1 b=2')],
     ['left out key c', three().scan({ limit: 2, reverse: true }).found('b=2 a=1')],
     [
-      'returned key b with a value that it did not hold',
+      'returned key b with a value that it never had during',
       three().put(4, 'b', '9', 80).scan().found('a=1 b=2 c=3'),
     ],
     ['returned key d with a value', three().scan().found('a=1 b=2 c=3 d=4')],
-    ['returned key a, which is outside of its range', three().scan({ from: 'b' }).found('a=1 b=2 c=3')],
+    ['returned key a, which is outside its range', three().scan({ from: 'b' }).found('a=1 b=2 c=3')],
     ['returned key a out of order, or twice', three().scan().found('b=2 a=1 c=3')],
     ['returned key b out of order, or twice', three().scan().found('a=1 b=2 b=2 c=3')],
-    ['returned 3 keys, though at most 2', three().scan({ limit: 2 }).found('a=1 b=2 c=3')],
+    ['returned 3 keys, but its limit was 2', three().scan({ limit: 2 }).found('a=1 b=2 c=3')],
   ])('is reported when it %s', (words, history) => {
     const verdict = runCheck(scanSeesWritesCheck, history);
     expect(verdict.words).toHaveLength(1);

@@ -34,9 +34,9 @@ describe('range partition', () => {
       .region(2, 1, 'bootstrap', ['m', 't'], 1)
       .proposed({ region: 1, index: 6, key: 'c', ts: 10 });
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([
-      'No Region of the upstream cluster holds the keys [−∞, b)',
-      'No Region of the upstream cluster holds the keys [f, m)',
-      'No Region of the upstream cluster holds the keys [t, +∞)',
+      'No Region of the upstream cluster covers the keys [−∞, b)',
+      'No Region of the upstream cluster covers the keys [f, m)',
+      'No Region of the upstream cluster covers the keys [t, +∞)',
     ]);
   });
 
@@ -57,7 +57,7 @@ describe('range partition', () => {
     const trace = twoRegions().region(1, 1, 'split', ['g', 'm'], 2, { index: 9 });
     trace.region(1, 2, 'split', ['g', 'm'], 2).region(2, 1, 'conf-change', ['m', ''], 1, { confVer: 2 });
     const verdict = runCheck(rangePartitionCheck, trace);
-    expect(verdict.words).toEqual(['No Region of the upstream cluster holds the keys [−∞, g)']);
+    expect(verdict.words).toEqual(['No Region of the upstream cluster covers the keys [−∞, g)']);
     expect(verdict.violations[0]).toMatchObject({ region: 1, store: 1, n: 5 });
   });
 
@@ -67,8 +67,8 @@ describe('range partition', () => {
     });
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([
       'Region 3 [−∞, h) and Region 1 [g, m) of the upstream cluster overlap',
-      'Store 1 holds Region 1 [g, m) and Region 3 [−∞, h), which overlap',
-      'Store 1 holds Region 3 [−∞, h) and Region 1 [g, m), which overlap',
+      'Store 1 has Region 1 [g, m) and Region 3 [−∞, h), which overlap',
+      'Store 1 has Region 3 [−∞, h) and Region 1 [g, m), which overlap',
     ]);
   });
 
@@ -123,7 +123,7 @@ describe('range partition', () => {
   it('reports a store whose source peer is still at work when the target covers it', () => {
     const trace = merge(twoRegions(), 1);
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([
-      'Store 1 holds Region 2 [−∞, +∞) and Region 1 [−∞, m), which overlap',
+      'Store 1 has Region 2 [−∞, +∞) and Region 1 [−∞, m), which overlap',
     ]);
   });
 
@@ -147,7 +147,7 @@ describe('range partition', () => {
       .region(1001, 101, 'bootstrap', ['', 'x'], 1, { cluster: 'recovery' })
       .proposed({ region: 1001, store: 101, cluster: 'recovery', index: 6, key: 'a', ts: 5 });
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([
-      'No Region of the downstream cluster holds the keys [x, +∞)',
+      'No Region of the downstream cluster covers the keys [x, +∞)',
     ]);
   });
 });

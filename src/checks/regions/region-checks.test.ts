@@ -207,7 +207,7 @@ describe('merge completeness', () => {
       .proposed({ region: 2, index: 9, key: 'x', ts: 9, version: 2 })
       .applied(2, 1, 9, '5:9');
     expect(runCheck(mergeCompletenessCheck, history).words).toEqual([
-      'Region 2: the write of key x through store 1 took effect at entry 9, after the PrepareMerge at 7',
+      'Region 2: the write to key x through store 1 took effect at entry 9, after the PrepareMerge at 7',
     ]);
   });
 });
@@ -265,7 +265,7 @@ describe('calm leadership', () => {
       return history;
     };
     expect(runCheck(leaderStabilityCheck, later(replaced())).words[0]).toContain(
-      'store 1 still believes that it leads',
+      'store 1 still believes that it is the leader',
     );
     expect(runCheck(leaderStabilityCheck, later(replaced().follows(1, 1, 7, 2))).words).toEqual([]);
     expect(
@@ -290,6 +290,6 @@ describe('calm leadership', () => {
       return runCheck(leaderStabilityCheck, history).words;
     };
     expect(afterRemovalFrom(1)).toEqual([]);
-    expect(afterRemovalFrom(3)).toEqual([expect.stringContaining('store 1 still believes that it leads')]);
+    expect(afterRemovalFrom(3)).toEqual([expect.stringContaining('store 1 still believes that it is the leader')]);
   });
 });

@@ -45,7 +45,7 @@ describe('causality', () => {
         .ack(2, 'put', 'a', '2', 40),
     );
     expect(verdict.words).toEqual([
-      'Key a: a write got timestamp 0 ms · 40, although it began after the write at 0 ms · 50 had been acknowledged',
+      'Key a: a write got timestamp 0 ms, logical 40, although it started after the write at 0 ms, logical 50 had been acknowledged',
     ]);
     expect(verdict.violations[0]).toMatchObject({ check: 'causality', n: 3 });
   });
@@ -82,7 +82,7 @@ describe('causality', () => {
       .write('a', 40, '2', { request: 2, region: 3, store: 2 });
     const verdict = runCheck(causalityCheck, history);
     expect(verdict.words).toEqual([
-      'Key a: a write got timestamp 0 ms · 40 on store 2, although it began after the write at 0 ms · 50 had been acknowledged',
+      'Key a: a write got timestamp 0 ms, logical 40 on store 2, although it started after the write at 0 ms, logical 50 had been acknowledged',
     ]);
     expect(verdict.violations[0]).toMatchObject({ region: 3, store: 2, n: 5 });
   });

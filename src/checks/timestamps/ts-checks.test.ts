@@ -23,7 +23,7 @@ describe('TSO never goes back', () => {
   it('reports a batch that begins inside one granted before', () => {
     const history = new TraceBuilder().granted('store-1', 200, 100).granted('store-2', 250, 51, 'pd-2');
     expect(runCheck(tsoMonotonicCheck, history).words).toEqual([
-      'pd-2 granted store-2 timestamps from 0 ms · 200 on, although pd-1 had already granted 0 ms · 200',
+      'pd-2 allocated timestamps to store-2 starting at 0 ms, logical 200, although pd-1 had already allocated 0 ms, logical 200',
     ]);
   });
 });
@@ -50,7 +50,7 @@ describe('TSO stays inside its durable window', () => {
     expect(runCheck(tsoWindowCheck, crossed).words).toEqual([]);
     const fallen = new TraceBuilder().windowSaved(9_000, 'pd-2', 11).windowSaved(5_000, 'pd-1', 12);
     expect(runCheck(tsoWindowCheck, fallen).words).toEqual([
-      'pd-1 saved 5000 ms as the bound of timestamps, although pd-2 had saved 9000 ms before',
+      'pd-1 saved 5000 ms as the timestamp upper bound, although pd-2 had already saved 9000 ms',
     ]);
   });
 });
@@ -74,7 +74,7 @@ describe('one member grants timestamps', () => {
       .granted('store-1', 20, 1, 'pd-2')
       .granted('store-2', 30, 1);
     expect(runCheck(tsoSingleIssuerCheck, history).words).toEqual([
-      'pd-1 granted timestamps to store-2, although pd-2 had been elected after it and grants them too',
+      'pd-1 allocated timestamps to store-2, although pd-2 had been elected after it and is allocating them too',
     ]);
   });
 });
@@ -92,14 +92,14 @@ describe('a store’s timestamps rise', () => {
   it('reports one that is not above the one before', () => {
     const history = new TraceBuilder().locked(1, 1, 7, 10).locked(2, 1, 8, 10);
     expect(runCheck(storeTimestampOrderCheck, history).words).toEqual([
-      'Store 1 handed out 0 ms · 10, although it had handed out 0 ms · 10 before',
+      'Store 1 issued 0 ms, logical 10, although it had already issued 0 ms, logical 10',
     ]);
   });
 
   it('reports one from before a flush, and one that a failed flush should have thrown away', () => {
     const flushed = new TraceBuilder().locked(1, 1, 7, 10).flushed(1, 50).locked(1, 1, 8, 11);
     expect(runCheck(storeTimestampOrderCheck, flushed).words[0]).toContain(
-      'its flush had fetched timestamps from 0 ms · 50 on',
+      'its flush had fetched timestamps starting at 0 ms, logical 50',
     );
     const failed = new TraceBuilder().granted('store-1', 110, 100).flushFailed(1).locked(1, 1, 8, 11);
     expect(runCheck(storeTimestampOrderCheck, failed).words[0]).toContain('a flush had failed');
@@ -136,7 +136,7 @@ describe('stamped by a valid leader', () => {
       .synced(1, 1, 6)
       .proposed({ region: 1, index: 6, key: 'a', ts: 11, request: 7, term: 6 });
     expect(runCheck(stampedUnderLeadershipCheck, history).words).toEqual([
-      'Region 1: the write of key a at 0 ms · 11 entered the log of store 1 in term 6, but when it was stamped that store did not lead the Region',
+      'Region 1: the write to key a at 0 ms, logical 11 entered the log of store 1 in term 6, but when its timestamp was assigned, that store was not the Region’s leader',
     ]);
   });
 
@@ -157,7 +157,7 @@ describe('stamped by a valid leader', () => {
       .leader(1, 1, 7)
       .synced(1, 1, 7)
       .proposed({ region: 1, index: 9, key: 'a', ts: 11, request: 7, term: 7 });
-    expect(runCheck(stampedUnderLeadershipCheck, history).words[0]).toContain('others may have led since');
+    expect(runCheck(stampedUnderLeadershipCheck, history).words[0]).toContain('other stores may have been leader since');
   });
 
   it('tells attempts of one request apart by their timestamps', () => {
@@ -188,14 +188,14 @@ describe('a leader’s clock is above its Region', () => {
 
   it('reports a clock at or below one of them', () => {
     expect(runCheck(leaderClockAheadCheck, written().led(1, 1, 6, 100)).words).toEqual([
-      'Region 1: store 1 came to lead it with its clock at 0 ms · 100, although key a had been written at 0 ms · 100',
+      'Region 1: store 1 became leader with its clock at 0 ms, logical 100, although key a had been written at 0 ms, logical 100',
     ]);
   });
 
   it('goes by keys, so that a merge brings the writes of its source along', () => {
     const merged = written().region(1, 1, 'commit-merge', ['', ''], 3).led(1, 1, 6, 200);
     expect(runCheck(leaderClockAheadCheck, merged).words[0]).toContain(
-      'although key p had been written at 0 ms · 300',
+      'although key p had been written at 0 ms, logical 300',
     );
   });
 });

@@ -27,7 +27,7 @@ const found = (trace: Trace): readonly string[] => runCheck(writeAvailabilityChe
 
 test('a store that runs out of timestamps as soon as PD is gone is reported', () => {
   expect(found(busy().down('pd-1').stampedBy(1).refusedBy(1, 'TsoBatchUsedUp'))).toEqual([
-    'Store 1 refused a write 2.00 ms after PD was gone: it had no timestamps left, though nothing else is wrong',
+    'Store 1 rejected a write 2.00 ms after PD became unavailable: it had no timestamps left, though nothing else is wrong',
   ]);
 });
 

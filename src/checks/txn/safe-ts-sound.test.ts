@@ -39,6 +39,6 @@ it.each([
   ['a commit of the Region that has taken its range over', new Replicas().commit(10, 2, 3).safe(10)],
 ])('reports a safe ts at or above %s', (_, history) => {
   expect(runCheck(safeTsSoundCheck, history).words).toEqual([
-    'Region 1: store 2 had the safe ts 0 ms · 10 without the commit of t1_r0 at 0 ms · 10',
+    'Region 1: store 2 had safe ts 0 ms, logical 10 without the commit of t1_r0 at 0 ms, logical 10',
   ]);
 });

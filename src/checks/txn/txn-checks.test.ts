@@ -29,9 +29,9 @@ test('a transaction that is committed at all of its keys is whole', () => {
 
 test('half a transaction is found, whichever half comes first', () => {
   const late = both(started()).commitKey('t1_r0', 10, 20).rollbackKey('t1_r1', 10);
-  expect(words(txnAtomicityCheck, late)[0]).toContain('Half a transaction');
+  expect(words(txnAtomicityCheck, late)[0]).toContain('Partially committed transaction');
   const early = both(started()).rollbackKey('t1_r1', 10).commitKey('t1_r0', 10, 20);
-  expect(words(txnAtomicityCheck, early)[0]).toContain('Half a transaction');
+  expect(words(txnAtomicityCheck, early)[0]).toContain('Partially committed transaction');
 });
 
 test('two commit timestamps of one transaction are found', () => {

@@ -28,12 +28,12 @@ function swept(percentPerUs: number): [string, number[]] {
 
 describe('a sweep of the cost of capture', () => {
   test('stops at the first step beyond 10 %, and narrows the crossing down', () => {
-    expect(swept(0.25)).toEqual(['the cost crosses 10 % between 32 and 45 µs', [1, 4, 16, 32, 45, 64]]);
+    expect(swept(0.25)).toEqual(['the cost crosses 10% between 32 and 45 µs', [1, 4, 16, 32, 45, 64]]);
   });
 
   test('says when no step, or the first, is beyond', () => {
-    expect(swept(0.01)).toEqual(['the cost stays below 10 % up to 256 µs', [1, 4, 16, 64, 256]]);
-    expect(swept(20)).toEqual(['the cost is above 10 % from 1 µs on', [1]]);
+    expect(swept(0.01)).toEqual(['the cost stays below 10% up to 256 µs', [1, 4, 16, 64, 256]]);
+    expect(swept(20)).toEqual(['the cost is above 10% from 1 µs on', [1]]);
   });
 });
 

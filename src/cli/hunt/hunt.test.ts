@@ -19,7 +19,7 @@ test('a find exits with 1, and its link fails the same check', async () => {
 
   const text = (await cli(['hunt', '--off', RULE, ...SHORT, '--jobs', '3'])).out.split('\n');
   expect(harm).toEqual({ runs: 1, found: null });
-  expect(text.splice(-3, 2)).toEqual(['', '1 more run found no harm that a client or target could notice.']);
+  expect(text.splice(-3, 2)).toEqual(['', '1 more run found no client-visible anomaly.']);
   expect(text.slice(1, -6).map((line) => line.trim())).toEqual(found?.commands);
   expect(text.slice(-6)).toEqual([
     expect.stringContaining(`${found?.check} fails: ${found?.words}`),
@@ -36,7 +36,7 @@ test('nothing found exits with 0, and says what was tried', async () => {
   const { code, out } = await cli(words);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^Nothing found in 1 run .*1 judged to the end, \d+ of \d+ coverage points reached.*That proves nothing\. .* --from 8\.\n$/s,
+    /^Nothing found in 1 run .*1 checked to the end, \d+ of \d+ coverage points reached.*That proves nothing\. .* --from 8\.\n$/s,
   );
   const { found, tried } = JSON.parse((await cli([...words, '--json'])).out) as HuntReport;
   expect([found, tried.runs]).toEqual([null, 1]);
@@ -58,7 +58,7 @@ test('bench hunt has a row for each rule, and sums them up', async () => {
       /^R-FLUSH-LEADER +1 +[\d\s]+ 1 {2}stamped-under-leadership \(not its guard\), from h5/,
     ),
     expect.stringMatching(/^R-TSO-SAVE-GUARDED +1 .* not found$/),
-    '1 of 2 found (50 %) within 1 events each; median steps: 1',
+    '1 of 2 found (50%) within 1 events each; median steps: 1',
     '',
   ]);
 });
@@ -71,7 +71,7 @@ test.each([
   ['hunt --budget 60s', '--budget: expected a number of events'],
   ['hunt --seed -1', '--seed: expected a whole number'],
   ['hunt --until 5s', '--until changes a scenario, and none is given'],
-  ['bench hunt R-FENCE', 'no rule "R-FENCE" that is on and guarded'],
+  ['bench hunt R-FENCE', 'no rule "R-FENCE" that is enabled and guarded'],
   ['bench raft --budget 5', '--budget is only for bench hunt'],
   ['bench raft writes', 'too much: "writes"'],
 ])('%s is refused in one line', async (line, words) => {
@@ -91,7 +91,7 @@ test('--cpu says only where the series stops', async () => {
 test.each([
   [['--cpu', '1.5'], '--cpu: expected a number of seconds, such as 60, got "1.5"'],
   [['--cpu', '0'], '--cpu: expected a number of seconds'],
-  [['--cpu', '5', '--budget', '5'], '--cpu: expected no --budget beside it'],
+  [['--cpu', '5', '--budget', '5'], '--cpu: cannot be combined with --budget'],
   [['--shards', '2'], 'hunt: --print is missing'],
   [['--off', 'R-NONE', '--shards', '2', '--print', 'slurm'], 'no rule "R-NONE"'],
 ])('refuses %j with one line', async (words, line) => {

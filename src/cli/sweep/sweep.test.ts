@@ -93,7 +93,7 @@ describe('shards', () => {
       'raftide: sweep merge: first is unfinished; add the report of --seeds 6..8 --shard 0/3\n',
     );
     expect((await merged({ b, c, rest })).err).toContain(
-      'shard 0/3 lacks its seeds in 3..5, before those of rest',
+      'shard 0/3 is missing its seeds in 3..5, before those of rest',
     );
     expect((await merged({ a, b, c, first: first.out })).err).toContain('shard 0/3 is repeated');
   });
@@ -118,7 +118,7 @@ describe('shards', () => {
         { a, b, c: await other('--checks', 'causality') },
         '--checks is "all" in one and ["causality"] in the other',
       ],
-      [{ a, b, c: c.replace(`"${RELEASE_NAME}+`, '"0.0.1+') }, 'a and c are of different sweeps: version is'],
+      [{ a, b, c: c.replace(`"${RELEASE_NAME}+`, '"0.0.1+') }, 'a and c are from different sweeps: version is'],
       [{ a, whole: whole.json }, 'number of shards is 3 in one and 1 in the other'],
       [{ a, b, c: '' }, 'c: is empty'],
       [{ a, b, c: c.slice(0, 100) }, 'c: is not a report'],
@@ -158,7 +158,7 @@ describe('a printed job', () => {
     ['--print slurm --shards 0', '--shards: expected 1 to 1000'],
     ['--print slurm --shards 2 --shard 0/2', '--shard runs one shard'],
     ['--print slurm --shards 2 --image x', '--image: is only for'],
-    ['--print kubernetes --shards 2 --base $(HOME)', 'has characters that a job cannot carry'],
+    ['--print kubernetes --shards 2 --base $(HOME)', 'has characters that are not allowed in a job'],
   ])('with %s is refused', async (flags, words) => {
     const outcome = await cli(['sweep', 'first-light', '--seeds', '0..999', ...flags.split(' ')]);
     expect(outcome).toMatchObject({ code: 2, out: '', err: expect.stringContaining(words) as string });

@@ -51,10 +51,10 @@ describe('a plan', () => {
       likelyCrossZoneMib: 400_000,
     });
     expect(plan.words).toContain(
-      'It takes at least 1 h 39 min 56 s. The store limit (`add-peer`) decides: 30 replicas a minute for stores 2, 3 together.',
+      'It takes at least 1 h 39 min 56 s. The store limit (`add-peer`) is the bottleneck: 30 replicas per minute for stores 2, 3 together.',
     );
     expect(plan.words).toContain('costs up to $12.58');
-    expect(plan.words).toContain('fine: The loss of any one zone stops no Region');
+    expect(plan.words).toContain('fine: Every Region survives the loss of any one zone');
   });
 
   test('goes by the pasted limits, and by the snapshots where those are high', () => {
@@ -76,12 +76,12 @@ describe('a plan', () => {
       after: expect.toSatisfy((count: number) => count > 400),
     });
     expect(planForTest(tight, 'remove 1', configShowText({ 'isolation-level': 'zone' })).words).toMatch(
-      /broken: It cannot finish: store 1 keeps .* No room is left on/,
+      /broken: It cannot finish: store 1 keeps .* No space is left on/,
     );
   });
 
   test.each([
-    [cluster(1, 6), 'remove 1', '', 'broken: PD refuses this'],
+    [cluster(1, 6), 'remove 1', '', 'broken: PD rejects this'],
     [
       cluster(2, 6),
       'remove zone=east',
@@ -104,7 +104,7 @@ describe('a plan', () => {
       cluster(2, 60),
       'add 3',
       pdCtlOutput('scheduler show', ['balance-leader-scheduler']),
-      '`balance-region-scheduler` does not run',
+      '`balance-region-scheduler` is not running',
     ],
     [cluster(2, 6), 'remove zone=east', '', 'The change leaves voters less isolated than they are today.'],
     [
@@ -114,7 +114,7 @@ describe('a plan', () => {
       'If east dies, no Region stops today, up to 6 during the change, and none after it.',
     ],
     [cluster(2, 6), 'restart 45s', '', 'It takes at least 4 min 30 s.'],
-    [cluster(2, 6), 'restart', '', 'At worst, if north dies while store 1 restarts, 3 Regions stop'],
+    [cluster(2, 6), 'restart', '', 'At worst, if north goes down while store 1 restarts, 3 Regions stop'],
   ])('names what stands in the way or is at risk (%#)', (sketch, text, more, expected) => {
     expect(planForTest(sketch, text, ...(more === '' ? [] : [more])).words).toContain(expected);
   });
@@ -170,7 +170,7 @@ describe('the text of a change', () => {
     ['rolling restart 2m', '120000'],
     [
       'remove 9',
-      'remove: expected the id or address of a store (1, 2, 3, 4, 5, 6), or a label such as `zone=east`, got "9"',
+      'remove: expected the ID or address of a store (1, 2, 3, 4, 5, 6), or a label such as `zone=east`, got "9"',
     ],
     ['add 0', 'add: expected a whole number from 1 to 1,000, got "0"'],
     [
@@ -178,7 +178,7 @@ describe('the text of a change', () => {
       'add: expected a number, labels such as `zone=east`, or `capacity=2TiB`, got "capacity=big"',
     ],
     ['restart 3', 'restart: expected how long each store is down, from `1s` to `1h`, got "3"'],
-    ['restart; add 1', 'restart: expected no other step, since a rolling restart is planned by itself'],
+    ['restart; add 1', 'restart: expected no other step, since a rolling restart must be planned separately'],
   ])('%s', (text, expected) => expect(read(text)).toBe(expected));
 });
 

@@ -204,7 +204,7 @@ describe('what PD will not do', () => {
 
   test('delete a store that leaves too few, so nothing is rehearsed', () => {
     const refused = plan({ each: 1 }, 'remove 1');
-    expect(refused.words).toMatch(/^broken: PD refuses this/);
+    expect(refused.words).toMatch(/^broken: PD rejects this/);
     expect(refused.json).toMatchObject({ refused: [1], replicas: 0, least: { ms: null } });
     expect(scenarioOfImportedCluster(refused.imported, { plan: refused })).toMatchObject({ scenario: null });
   });
@@ -230,7 +230,7 @@ describe('room', () => {
   ])('runs out where %s', (_, shape) => {
     expect(plan(shape, 'remove 1').words).toContain('risk: Store 2 fills up');
     expect(plan(shape, 'remove 1', BY_ZONE).words).toMatch(
-      /^broken: It cannot finish.* No room is left on store 2/,
+      /^broken: It cannot finish.* No space is left on store 2/,
     );
     expect(usedAfter(shape, 'remove 1', 1)).toBeCloseTo(0);
   });
@@ -283,7 +283,7 @@ describe('balancing follows the region score', () => {
   });
 
   test('and may never settle on small disks', () => {
-    expect(plan({ gib: 40 }, 'add 3').words).toMatch(/risk: So little is free on stores 1, 2/);
+    expect(plan({ gib: 40 }, 'add 3').words).toMatch(/risk: There is so little free space on stores 1, 2/);
     expect(plan({}, 'add 3').words).not.toContain('So little');
   });
 
@@ -305,7 +305,7 @@ describe('the least time', () => {
     const { least, words } = plan(wide('Down'), 'replicas 3');
     expect(least).toMatchObject({ limit: 'remove-peer', stores: [1] });
     expect(Math.round(least.ms / MINUTE)).toBe(8);
-    expect(words).toContain('`store delete` lifts it');
+    expect(words).toContain('`store delete` removes this limit');
     expect(plan(wide('Down'), 'remove 1').least.limit).toBe('add-peer');
   });
 

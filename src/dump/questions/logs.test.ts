@@ -55,7 +55,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'a slow Region of the classic architecture',
     SLOW_REGION,
     'broken',
-    'Region 7788 is 1 h old. It holds table 210 back.',
+    'Region 7788 is 1 h old. It is blocking table 210.',
   ],
   ['the same without backslashes', SLOW_REGION.replaceAll('\\', ''), 'broken', 'Region 7788 is 1 h old'],
   ['the same in v7.5', SLOW_REGION.replace('ResolvedTs', 'CheckpointTs'), 'broken', 'Region 7788 is 1 h old'],
@@ -83,7 +83,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
         resolvedTs: tsoSecondsAgo(900),
       }),
     'broken broken',
-    'Region 7788 is 15 min old. It holds table 112 back.',
+    'Region 7788 is 15 min old. It is blocking table 112.',
   ],
   [
     'a snapshot of subscriptions',
@@ -105,7 +105,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'a scan that does not end',
     logLine('event feed initializes a region too slow', { slowRegion: slowRegion(1_200, false) }),
     'broken',
-    'Region 7788 has not finished its incremental scan. TiCDC subscribed to it 20 min before.',
+    'Region 7788 has not finished its incremental scan. TiCDC subscribed to it 20 min earlier.',
   ],
   [
     'the schema store',
@@ -121,7 +121,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       writerDispatcherAdvanced: 'false',
     }),
     'broken',
-    'A DDL of 5 min ago holds the checkpoint. All tables have reached it',
+    'A DDL from 5 min ago is blocking the checkpoint. All tables have reached it',
   ],
   [
     'a slow dispatcher',
@@ -160,13 +160,13 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       error: `[CDC:ErrGCTTLExceeded]the checkpoint-ts(${tsoSecondsAgo(90_000)}) lag of the changefeed(orders) has`,
     }).slice(0, -3),
     'broken',
-    'Changefeed orders has failed: it fell further behind than gc-ttl. It needs the versions from 2025-03-03 09:00:00 UTC',
+    'Changefeed orders has failed: it fell further behind than gc-ttl. It needs all versions since 2025-03-03 09:00:00 UTC',
   ],
   [
     'an error after the deadline',
     changefeed('warning', 200_000, 'CDC:ErrReachMaxTry'),
     'broken risk',
-    'had to go on before',
+    'had to advance before',
   ],
   [
     'a checkpoint after the error',
@@ -184,7 +184,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'a failed sink',
     changefeed('failed', 3_600, 'CDC:ErrMySQLTxnError'),
     'broken risk',
-    'must go on before 2025-03-05 09:00:00',
+    'must advance before 2025-03-05 09:00:00',
   ],
   [
     'a failure by GC',
@@ -193,7 +193,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'has passed its checkpoint',
   ],
   [
-    'a long transaction',
+    'a long-running transaction',
     SESSION() + safePointText(['gc_worker', tsoSecondsAgo(72_000)]),
     'risk',
     `It has run for 20 h. Look for the start ts ${tsoSecondsAgo(72_000)}`,
@@ -216,19 +216,19 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       minSafePoint: tsoSecondsAgo(7_200),
     }),
     'risk',
-    'holds garbage collection at 2025-03-04 08:00:00 UTC',
+    'is blocking GC at 2025-03-04 08:00:00 UTC',
   ],
   [
     'a round that fails',
     logLine('[gc worker] resolve locks failed', {}),
     'broken',
-    'A round of garbage collection failed',
+    'A GC round failed',
   ],
   [
     'no leader, in the old format',
     '2018/08/03 17:44:28.277 WARN store.rs:28: [region 12] 13 leader missing longer than abnormal_leader_missing_duration',
     'risk',
-    'Region 12 has a replica that knows no leader',
+    'Region 12 has a replica that does not know the leader',
   ],
   ['steps without commas', TIMEOUT(STEPS), 'broken', 'at the step add learner peer on store 4. The snapshot'],
   [
@@ -247,7 +247,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'actors that wait alike',
     actor(11, 600.001, 'store_flush') + actor(12, 600.003, 'store_try_flush'),
     'risk',
-    'No single actor holds the barrier: 2 wait for the state store',
+    'No single actor is blocking the barrier: 2 are all waiting for the state store',
   ],
   [
     'any other log',

@@ -75,7 +75,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'the same without the rules',
     cluster('a a b b c:Offline', FIVE) + config(),
-    'do not say whether other stores can take its replicas. 3 Regions (100, 101, 102) have another number of voters than 3. Paste',
+    'pasted output does not say whether other stores can take its replicas. 3 Regions (100, 101, 102) have a voter count other than 3. Paste',
     'being emptied',
   ],
   [
@@ -99,7 +99,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'learners on one of two TiFlash stores',
     cluster('a b c a+tiflash b+tiflash:Offline', { voters: [1, 2, 3], learners: [5] }),
-    'Region 100 can go to store 4',
+    'Region 100 can move to store 4',
     'stays Offline',
   ],
   [
@@ -122,15 +122,15 @@ test.each<[name: string, text: string, says: string, never: string]>([
     'default limits',
   ],
   [
-    'five replicas for each leader',
+    'five replicas per leader',
     counted('a a b b c', 300, () => 60),
-    'If a dies, 0 of about 300 Regions stop',
+    'If a goes down, 0 of about 300 Regions become unavailable',
     'of about 500',
   ],
   [
     'the same against max-replicas',
     counted('a a b b c', 300, () => 60) + config(),
-    'The stores count 5 replicas for each leader, not 3',
+    'The stores have 5 replicas per leader, not 3',
     'If a dies',
   ],
   [
@@ -146,7 +146,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
         { count: 3, end_key: encodedTidbRowKey(50, 1) },
         { id: 'rest', count: 3, start_key: encodedTidbRowKey(50, 1) },
       ),
-    'Another placement rule begins between the two',
+    'Another placement rule starts between the two',
     'PD may merge',
   ],
   [
@@ -158,7 +158,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'a leader in a zone for followers',
     cluster('a b c', { voters: [3, 1, 2] }) + FOLLOWER_ZONE,
-    'a replica in the wrong role, where a rule asks for 1 follower',
+    'a replica in the wrong role, where a rule requires 1 follower',
     'meets its placement rules',
   ],
   [
@@ -176,8 +176,8 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'DR auto-sync',
     cluster('a a b b', { voters: [1, 2, 3], learners: [4] }) + DR,
-    'If b dies, writes wait for at least 30 s.',
-    'no Region stops',
+    'If b goes down, writes wait for at least 30 s.',
+    'every Region stays available',
   ],
   [
     'DR auto-sync, known from the Regions alone',
@@ -185,7 +185,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
       '"epoch"',
       '"replication_status": {"state_id": 7}, "epoch"',
     ),
-    'writes may wait although majorities hold',
+    'writes may wait even though Regions keep their majority',
     'writes wait for',
   ],
   [
@@ -197,7 +197,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'SHOW PLACEMENT',
     '| Target | Placement | Scheduling_State |\n| POLICY p | FOLLOWERS=4 | NULL |\n| TABLE shop.t | FOLLOWERS=4 | PENDING |',
-    'PD is not moving TABLE shop.t to where the policy asks',
+    'PD is not moving TABLE shop.t to satisfy the policy',
     'nothing recognised',
   ],
 ])('%s', (_, text, says, never) => {

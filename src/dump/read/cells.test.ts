@@ -37,7 +37,7 @@ describe('numbers in a table', () => {
 3;10.0.0.3:20160;Down;1,5TiB;900,5GiB;2.636;7.912
 `;
     expect(findingsText(text)).toMatch(
-      /Store 1 counts as full.*120\.5 GiB of 1\.5 TiB.*7,912 replicas and 2,636/,
+      /Store 1 is low on space .*120\.5 GiB of 1\.5 TiB.*7,912 replicas and 2,636/,
     );
     expect(problemsOf(text)).toEqual([]);
   });
@@ -63,8 +63,8 @@ describe('numbers in a table', () => {
   });
 
   test.each([
-    ['3GiB|79|1,125', 'region_weight: expected a number that shows whether', { regionWeight: null }],
-    ['3,125GiB|79|1', 'used_size: expected a number that shows whether', { used: null }],
+    ['3GiB|79|1,125', 'region_weight: expected a number with an unambiguous decimal', { regionWeight: null }],
+    ['3,125GiB|79|1', 'used_size: expected a number with an unambiguous decimal', { used: null }],
     ['3GiB|7.912|1.5', 'region_count: expected a whole number, got "7.912"', { replicas: null }],
     ['3GiB|-4|1', 'region_count: expected a whole number', { replicas: null }],
     ['3GiB|0x10|1', 'region_count: expected a whole number', { replicas: null }],
@@ -130,7 +130,7 @@ describe('a field that cannot be read', () => {
   ])('leaves no loss fine: %s', (_, texts) => {
     expect(fineOf('loss', STORES, PEERS)).toContain('all.any-store');
     expect(fineOf('loss', ...texts)).toEqual([]);
-    expect(findingsText(...texts)).not.toMatch(/lost the majority|fewer than 3/);
+    expect(findingsText(...texts)).not.toMatch(/lost a majority|fewer than 3/);
   });
 
   test('leaves the health open where it is a disk', () => {
@@ -168,7 +168,7 @@ describe('tiup cluster display', () => {
   test('has nothing fine while PD is down', () => {
     const text = display({ pd: 'Down,Down,Down', tidb: 'Down', tikv: 'N/A,N/A,N/A' });
     expect([...fineOf('broken', text), ...fineOf('loss', text)]).toEqual([]);
-    expect(findingsText(text)).toContain('PD does not answer, so their states are not known');
+    expect(findingsText(text)).toContain('PD is not responding, so they are unknown');
   });
 
   test.each(['N/A', 'Unknown', '-'])('does not take a store that is %s for a tombstone', (status) => {
@@ -199,7 +199,7 @@ describe('tiup cluster display', () => {
 
   test('names a row that is damaged or missing', () => {
     expect(findingsText(display(UP).replace(/(10\.0\.1\.2:80).*/, '$1  tikv'))).toContain(
-      'damaged in line 6',
+      'corrupted at line 6',
     );
     expect(findingsText(display(UP).replace(/10\.0\.1\.2:80.*\n/, ''))).toContain('5 of the 6 rows');
   });

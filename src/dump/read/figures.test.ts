@@ -4,7 +4,7 @@ import { findingsText, clusterFromTexts } from '../testing.ts';
 describe('a figure that a text lacks', () => {
   it('is not taken for 0', () => {
     const answer = findingsText('{"store":{"id":6,"version":"8.5.2","state_name":"Offline"}}');
-    expect(answer).toContain('The text does not say how many replicas it still has');
+    expect(answer).toContain('The pasted output does not say how many replicas it still has');
     expect(findingsText('{"store":{"id":6,"state_name":"Down"}}')).not.toContain('PD counts');
   });
 

@@ -175,7 +175,7 @@ describe('tables of SQL', () => {
       [1, 'Up', '2025-03-04 18:00:00'],
       [2, 'Down', '2025-03-04 17:00:00'],
     ];
-    expect(findingsText(barred(rows))).toMatch(/^(?!.*as of).*The silence has lasted 1 h/);
+    expect(findingsText(barred(rows))).toMatch(/^(?!.*as of).*It has been unresponsive for 1 h/);
   });
 
   test.each([
@@ -186,7 +186,7 @@ describe('tables of SQL', () => {
     ['the leaders only', barred(PEER_ROWS.filter((row) => row[3] !== 0))],
   ])('are a part of the Regions with %s', (_, peers) => {
     expect(clusterFromTexts(STORES, peers).whole.has('region')).toBe(false);
-    expect(findingsText(STORES, peers)).not.toMatch(/fewer than 3 voters|no Region stops/);
+    expect(findingsText(STORES, peers)).not.toMatch(/fewer than 3 voters|every Region stays available/);
   });
 });
 
@@ -196,7 +196,7 @@ describe('tiup cluster display', () => {
       display([[1, 'Up|L']], ['Up', 'Tombstone', 'Up', 'Pending Offline'], '3d4h  '),
     );
     expect(answer).toContain('It needs 3 other stores Up, and has 2. Store 4 is tikv-4.db.example:20160.');
-    expect(answer).toContain('If tikv-1.db.example dies, PD loses its majority');
+    expect(answer).toContain('If tikv-1.db.example goes down, PD loses its majority');
   });
 
   test('is joined with pd-ctl by address, and tells the zone that takes PD with it', () => {
@@ -205,7 +205,7 @@ describe('tiup cluster display', () => {
     });
     const texts = [TWO_IN_QUAY, pdCtlStoreOutput(SKETCH), safe];
     expect(findingsText(...texts)).toMatch(
-      /^4 stores.*If quay dies, PD loses its majority: 2 of its 3.*no Region stops[^.]*\. But PD stops/,
+      /^4 stores.*If quay goes down, PD loses its majority: 2 of its 3.*every Region stays available[^.]*\. But PD stops/,
     );
     const { cluster } = must(
       scenarioOfImportedCluster(clusterFromTexts(...texts), { keepNames: true }).scenario,
@@ -258,7 +258,7 @@ describe('jq and grep', () => {
   test('the stores of each Region give the losses, unless a filter has picked some', () => {
     expect(findingsText(pdCtlStoreOutput(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
     const picked = JQ_REGIONS.replace(']}"', '] | select(length == 3)}"');
-    expect(findingsText(pdCtlStoreOutput(SKETCH), picked)).toContain('If quay dies, at least 1 Region stops');
+    expect(findingsText(pdCtlStoreOutput(SKETCH), picked)).toContain('If quay goes down, at least 1 Region stops');
   });
 
   test('two excerpts of the stores add up', () => {
@@ -305,13 +305,13 @@ describe('a layout', () => {
 
   test('of TiDB Operator tells where PD is lost', () => {
     expect(findingsText(OPERATOR)).toMatch(
-      /^6 stores 3 zones.*If quay dies, PD loses its majority.*If glen dies, no Region stops/,
+      /^6 stores 3 zones.*If quay goes down, PD loses its majority.*If glen dies, no Region stops/,
     );
   });
 
   test('that is damaged gives what stands before, and invents nothing', () => {
     expect(findingsText(`${TOPOLOGY}   - host: [`)).toMatch(
-      /^4 stores \(maybe not all\)(?!.*invented).*cut or damaged in line 24/,
+      /^4 stores \(possibly incomplete\)(?!.*invented).*truncated or corrupted at line 24/,
     );
   });
 
@@ -327,7 +327,7 @@ describe('answers that need no labels', () => {
   test('two of three stores stop everything', () => {
     const regions = SKETCH.regions.map((region) => ({ ...region, voters: [1, 2, 3] }));
     expect(findingsText(pdCtlStoreOutput({ stores: bare.stores.slice(0, 3), regions }))).toContain(
-      'If two stores die, 4 of about 4 Regions stop',
+      'If two stores go down, 4 of about 4 Regions stop',
     );
   });
 
@@ -337,8 +337,8 @@ describe('answers that need no labels', () => {
     expect(answer).toContain(
       'The machine tikv-1.db.example has stores 1, 2. If it dies, 1 Region stops. No label',
     );
-    expect(answer).not.toContain('Any one store may die');
-    expect(findingsText(stores)).toContain('If it dies, some Regions stop');
+    expect(answer).not.toContain('The cluster tolerates the loss of any one store');
+    expect(findingsText(stores)).toContain('If it goes down, some Regions become unavailable');
   });
 
   test('a single Region gets its voters, size and table', () => {
@@ -351,7 +351,7 @@ describe('answers that need no labels', () => {
       end: encodedTidbRowKey(778),
     };
     expect(findingsText(pdCtlRegionOutput({ regions: [region] }, 'region 5'))).toContain(
-      'on stores 1, 2, 3. It holds about 80 MiB in 395,000 keys. It lies in the table with the id 777.',
+      'on stores 1, 2, 3. It stores about 80 MiB in 395,000 keys. It is in the table with ID 777.',
     );
   });
 });
@@ -364,7 +364,7 @@ test('no-break spaces are blanks', () => {
 test.each([
   [
     'case-sensitive = true\n[filter]\nrules = [\n  "*.*",\n]\n[[sink.dispatchers]]\n',
-    'a configuration in TOML',
+    'a TOML configuration',
     'config show',
   ],
   [
@@ -380,7 +380,7 @@ test.each([
   ['| Id | User |\n+--+\n| 1 | root |\n+--+\n', 'a table', 'TIKV_STORE_STATUS'],
   [
     'NAME     READY   STATUS\nbasic-pd-0   1/1   Running\n',
-    'a listing of kubectl',
+    'a kubectl listing',
     'kubectl get tidbcluster',
   ],
   ['{"id": 71, "max_peer_count": 3}\n', 'JSON of an unknown kind', 'pd-ctl store'],

@@ -63,7 +63,7 @@ test('a changefeed ends when everything up to its target ts has arrived, and not
   engine.advance(20 * S);
   expect(reasons).toEqual([
     'normal: created',
-    expect.stringMatching(/^finished: its checkpoint has reached 4.000 ms · 0$/),
+    expect.stringMatching(/^finished: its checkpoint has reached 4.000 ms, logical 0$/),
   ]);
   expect(newest / 262_144).toBeGreaterThan(3_800);
   expect(newest / 262_144).toBeLessThanOrEqual(4_000);

@@ -48,7 +48,7 @@ test('a raft message can be missing alone; any other one breaks its connection, 
   expect(raft.act({ do: 'dropMessage', message: messageSeqOfRowId(append.id) })).toMatchObject({ ok: true });
   expect(raft.frame().flights.find((row) => row.id === append.id)?.doomed).toBe(true);
   expect(raft.inspect(`message:${append.id}`)?.facts).toContainEqual(
-    expect.objectContaining({ name: 'arrives', value: 'no: it gets lost on its way' }),
+    expect.objectContaining({ name: 'arrives', value: 'no: dropped in transit' }),
   );
   expect(dropsAfter(raft, 100_000)).toEqual([
     {

@@ -49,14 +49,14 @@ test('typed operations are answered in words', () => {
     'swapped, version …',
     'swapped, version …',
     'ok, version …',
-    'not found: deleted, or expired, version …',
+    'not found: deleted or expired, version …',
   ]);
 });
 
 test('bad requests get the real errors: limits, stale routes; an empty key is legal (tikv#13635)', () => {
   const long = 'k'.repeat(8_193);
   expect(answers('put key=a value=x bytes=8388609', `get key=${long}`, 'put key="" value=x')).toEqual([
-    'RaftEntryTooLarge: the entry has 8388609 bytes and more, the limit is 8388608 (raftstore.raft-entry-max-size)',
+    'RaftEntryTooLarge: the entry has at least 8388609 bytes, the limit is 8388608 (raftstore.raft-entry-max-size)',
     'KeyTooLarge: the key has 8193 bytes, the limit is 8192 (storage.max-key-size)',
     'ok, version …',
   ]);
@@ -84,7 +84,7 @@ test('a write on the route from before a split is told so where it is not sent o
 
 test('raw operations refuse the records of tables, whatever they are (InvalidKeyMode)', () => {
   const refused = (command: string) =>
-    `InvalidKeyMode: ${command} in storage API V2 takes keys of RawKV, and "t1_r1" is a key of a table`;
+    `InvalidKeyMode: ${command} in storage API V2 accepts only RawKV keys, and "t1_r1" is a table key`;
   const typed = ['put key=t1_r1 value=x', 'get key=t1_r1', 'delete key=t1_r1', 'cas key=t1_r1 value=x'];
   expect(answers(...typed)).toEqual(
     ['raw_put', 'raw_get', 'raw_delete', 'raw_compare_and_swap'].map(refused),
@@ -129,7 +129,7 @@ test('a value with an end is absent from then on, for reads, scans and compare-a
   );
   expect(sentences[1]).toBe('"1", version …');
   expect(sentences.slice(14)).toEqual([
-    'not found: deleted, or expired, version …',
+    'not found: deleted or expired, version …',
     expect.stringMatching(/^0 keys, /),
     'swapped, version …',
   ]);

@@ -29,7 +29,7 @@ test('a small max-message-bytes makes smaller batches, and every row arrives', (
 test.each(['kafka://kafka-1/t?protocol=canal-json', 's3://b/p?protocol=csv', 'mysql://mysql-1/'])(
   'a changefeed of raw keys into %s is refused, and a saved one gets a warning',
   (sink) => {
-    const words = 'this format carries only tables';
+    const words = 'this format supports only tables';
     const create = `createChangefeed changefeed=cf-2 sink="${sink}"`;
     const saved = new QueryableTestRun(
       storyVariantOf('first-light', [], [`cluster.changefeeds[0].sink=${sink}`]),

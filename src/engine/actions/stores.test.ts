@@ -80,9 +80,9 @@ describe('a store that leaves', () => {
     engine.act({ do: 'deleteStore', store: 2 });
     engine.advance(6 * S);
     expect(placed(engine, 2)).toBe(4);
-    const reported = engine.inspect('store:2')?.facts.filter(({ group }) => group === 'still there') ?? [];
+    const reported = engine.inspect('store:2')?.facts.filter(({ group }) => group === 'still present') ?? [];
     expect(reported.map(({ value }) => value)).toContain(
-      'Region 1 waits for store 4, which is the best isolated, but disconnected',
+      'Region 1 is waiting for store 4, which offers the best isolation but is Disconnected',
     );
     expect(engine.act({ do: 'cancelDeleteStore', store: 2 }).ok).toBe(true);
     engine.act({ do: 'restart', process: 'store-4' });
@@ -114,7 +114,7 @@ describe('leaders', () => {
     const rests = events.flatMap((event) =>
       event.kind === 'pd.resting' ? [formatStatement(event.reason, english)] : [],
     );
-    expect(rests).toEqual(['as many operators as leader-schedule-limit allows are under way: 0']);
+    expect(rests).toEqual(['leader-schedule-limit has been reached: 0']);
     expect(why(engine, { do: 'pdConfig', name: 'max-store-down-time', value: 'soon' })).toMatch(
       /^max-store-down-time cannot be "soon": expected a value with its unit, from \d/,
     );
@@ -174,7 +174,7 @@ describe('a store whose disk is lost', () => {
       [3, { do: 'deleteStore', store: 3 }],
     );
     expect(why(engine, { do: 'restart', process: 'store-3' })).toBe(
-      'the disk of store-3 is lost: add a new store, and take this one out of service',
+      'the disk of store-3 is lost: add a new store, and remove this one',
     );
     expect(states(events)).toEqual(['3 Offline', '3 Tombstone']);
     expect(placed(engine, 4)).toBe(4);

@@ -43,24 +43,24 @@ test('a raw row says its value and its moment, a tombstone that it deletes', () 
     { key: 'a', value: 'v', ts: composeTs(7, 2) },
     { key: 'b', value: null, ts: composeTs(8, 1) },
   ];
-  expect(words(batch({ rows }))).toEqual(['rows | a | v, at 7 ms · 2', 'rows | b | deleted, at 8 ms · 1']);
+  expect(words(batch({ rows }))).toEqual(['rows | a | v, at 7 ms, logical 2', 'rows | b | deleted, at 8 ms, logical 1']);
 });
 
 test('a lock says the value to come and the one before, in columns where the key is a record', () => {
   expect(words(batch({ txns: [ROW] }))).toEqual([
-    'prewrite of t1_r3 | start ts | 5 ms · 1',
+    'prewrite of t1_r3 | start ts | 5 ms, logical 1',
     'prewrite of t1_r3 | value | balance=95',
     'prewrite of t1_r3 | old value | balance=100',
     'prewrite of t1_r3 | bytes | 80 00 01 00 01 00 02 03 01 00 5f',
-    'prewrite of t1_r3 | schema | bank.accounts (table 1), as first defined',
+    'prewrite of t1_r3 | schema | bank.accounts (table 1), original schema',
     'prewrite of t1_r3 | column balance | 95',
     'prewrite of t1_r3 | column note | NULL',
   ]);
   const fresh = words(
     batch({ txns: [{ ...ROW, phase: 'committed', commitTs: composeTs(6, 0), oldValue: null }] }),
   );
-  expect(fresh).toContain('committed of t1_r3 | commit ts | 6 ms · 0');
-  expect(fresh).toContain('committed of t1_r3 | old value | there was none');
+  expect(fresh).toContain('committed of t1_r3 | commit ts | 6 ms, logical 0');
+  expect(fresh).toContain('committed of t1_r3 | old value | none');
 });
 
 test('a row gets the schema from just before its commit ts', () => {
@@ -73,7 +73,7 @@ test('a row gets the schema from just before its commit ts', () => {
       -1,
     );
   expect(lastAt(0)).toBe('committed of t1_r3 | column note | NULL');
-  expect(lastAt(1)).toBe('committed of t1_r3 | column fee | 7 (the default: it is not in the bytes)');
+  expect(lastAt(1)).toBe('committed of t1_r3 | column fee | 7 (default value, not stored in the row)');
 });
 
 test('a commit and a rollback of a lock that was told have no value of their own', () => {

@@ -68,7 +68,7 @@ test('a leader shows no lease once it has given it up for a merge, or has died',
   merging.advance(2_100_000);
   expect(leaseOf(merging)).toMatch(/^\d\.\d+ s$/);
   merging.advance(2_300_000);
-  expect(leaseOf(merging)).toBe('none: reads ask the quorum');
+  expect(leaseOf(merging)).toBe('none: reads use read index');
 
   const dead = playScript('lease-in-merge', 1, ['900ms kill process=store-1']);
   expect(leaseOf(dead)).toBeUndefined();

@@ -218,7 +218,7 @@ describe('tikv#10595: a living voter is to be removed while another is dead', ()
   test('the leader refuses once it has missed the dead one for long', () => {
     const run = removedAt(50);
     expect(run.all('region.updated', 50)).toEqual([]);
-    expect(run.report.warnings).toEqual([expect.stringContaining('was not carried out: unsafe')]);
+    expect(run.report.warnings).toEqual([expect.stringContaining('was not executed: unsafe')]);
   });
 
   test('before that the Region is lost, as in TiKV, and the report says so', () => {

@@ -111,7 +111,7 @@ describe.each(SINKS)('into %s', (sink) => {
       .flatMap(({ keys }) => keys.filter((key) => key.startsWith('t3_')));
     expect(late.length).toBeGreaterThan(5);
     expect(damage).toEqual([
-      `changefeed cf-1 left out ${late.length} changes of bank.a after it was renamed to bank.old_a, which the filter does not choose`,
+      `changefeed cf-1 skipped ${late.length} changes to bank.a after it was renamed to bank.old_a, which the filter does not match`,
     ]);
   });
 });
@@ -148,7 +148,7 @@ describe('a rename into the filter (tiflow#3607)', () => {
     expect(applied).toEqual(['DROP TABLE bank.a', 'RENAME TABLE bank.b']);
     expect(Object.keys(there)).toEqual(['bank.a']);
     const lacking = (upstream('a')['bank.a'] ?? 0) - (there['bank.a'] ?? 0);
-    expect(damage).toEqual([expect.stringContaining(`cf-1 never copied the last change of ${lacking} rows`)]);
+    expect(damage).toEqual([expect.stringContaining(`cf-1 never replicated the last change to ${lacking} rows`)]);
   });
 });
 
@@ -164,7 +164,7 @@ test('a second rename out to the same name has no effect in the database, and th
   expect(engine.violations).toEqual([]);
   expect(all('ddl.applied').map(({ error }) => error !== null)).toEqual([false, false, true, true]);
   expect(damage.filter((words) => words.includes('did not rename'))).toEqual([
-    'the database of changefeed cf-1 did not rename bank.a, and keeps its old rows: it still has the bank.old that left the filter earlier',
+    'the downstream database of changefeed cf-1 did not rename bank.a, and keeps its old rows: it still has the bank.old that left the filter earlier',
   ]);
 });
 
@@ -292,8 +292,8 @@ describe('mistakes', () => {
       [],
     );
     expect(report.warnings).toEqual([
-      'the filter of cf-1: the rule !bank.bb matches no table',
-      'the filter of cf-2: !bank.b chooses no table; a table that no rule accepts is left out',
+      'the filter of cf-1: the rule !bank.bb does not match any table',
+      'the filter of cf-2: !bank.b does not match any table; tables that match no rule are not replicated',
     ]);
   });
 

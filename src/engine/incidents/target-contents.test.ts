@@ -153,12 +153,12 @@ test.each([
   [
     'a database that was never given the older rows',
     [`at=2s createChangefeed changefeed=cf-1 sink=${MYSQL}`],
-    /^at=2s createChangefeed .*the database lacks \d+ rows? from before/,
+    /^at=2s createChangefeed .*the database is missing \d+ rows? from before/,
   ],
   [
     'a raw key in the range of a table format',
     [`at=0.5s createChangefeed changefeed=cf-1 sink=${CANAL}`, 'at=2s put key=a value=1'],
-    /^at=\S+ createChangefeed .*dropped 1 change of raw keys/,
+    /^at=\S+ createChangefeed .*dropped 1 change to raw keys/,
   ],
   [
     'a queue whose disk lied',
@@ -167,7 +167,7 @@ test.each([
       'at=1.5s fault id=f fault=lying-disk process=kafka-1',
       ...['at=2.5s kill process=kafka-1', 'at=2.6s restart process=kafka-1'],
     ],
-    /^at=\S+ fault .*the disk of kafka-1 forgot \d+ changes/,
+    /^at=\S+ fault .*the disk on kafka-1 lost \d+ changes/,
   ],
 ])('%s is damage that names its action', (_, commands, words) => {
   const { ok, damage } = new QueryableTestRun(

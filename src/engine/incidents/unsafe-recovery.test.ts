@@ -183,7 +183,7 @@ describe('unsafe recovery', () => {
     expect(run.report.ok).toBe(true);
     expect(run.report.incidents.at(-1)?.words).toMatch(/unsafe recovery: failed/);
     expect(run.report.warnings).toContainEqual(
-      expect.stringMatching(/^not judged: the unsafe recovery has not finished/),
+      expect.stringMatching(/^not checked: the unsafe recovery has not finished/),
     );
   });
 });

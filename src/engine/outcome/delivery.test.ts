@@ -21,7 +21,7 @@ test('a changefeed without captures is behind, and has the lag of the report', (
     wrong: 0,
   });
   expect(outcomeInEnglish(report.outcome)).toBe(
-    'Every write was answered, but the downstream cluster is 13.2 s behind and lacks changes of 89 keys.',
+    'Every write was answered, but the downstream cluster is 13.2 s behind and is missing changes to 89 keys.',
   );
   expect(report.notJudged).toMatchObject([{ why: 'check', check: 'downstream-equality' }]);
 });
@@ -60,7 +60,7 @@ test('one that restarts for ever says since when and why', () => {
   ).report();
   expect(outcome.result).toBe('degraded');
   expect(outcomeInEnglish(outcome)).toMatch(
-    /has been in error since [\d.]+ s, with \d restarts?: .*does not answer/,
+    /has been retrying after an error since [\d.]+ s, with \d restarts?: .*does not answer/,
   );
 });
 
@@ -70,7 +70,7 @@ test('views are behind when their own cluster stops', () => {
   ]).report();
   expect(outcome.result).toBe('degraded');
   expect(outcomeInEnglish(outcome)).toContain(
-    'Four views are 10.6 s old, although their changefeed follows.',
+    'Four views are 10.6 s old, although their changefeed is keeping up.',
   );
 });
 

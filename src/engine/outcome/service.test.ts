@@ -23,7 +23,7 @@ test('a calm run is ok, and only checks that judged are counted', () => {
     report.checks.filter(({ evaluations }) => evaluations > 0).length,
   );
   expect(outcomeInEnglish(report.outcome)).toBe(
-    'All 347 writes were answered, the slowest in 4.3 ms. The downstream cluster is 1.2 s behind.',
+    'All 347 writes were acknowledged, the slowest in 4.3 ms. The downstream cluster is 1.2 s behind.',
   );
 });
 
@@ -41,7 +41,7 @@ test('writes that get no answer count with their age', () => {
     { regions: [5], zone: 'az-1', untilMs: null },
   ]);
   expect(outcomeInEnglish(report.outcome)).toContain(
-    'No write to Region 2 has been answered for 9.9 s, and none to Region 5 for 9.4 s. All four threads wait.',
+    'No write to Region 2 has been acknowledged for 9.9 s, and none to Region 5 for 9.4 s. All four threads are waiting.',
   );
 });
 
@@ -73,7 +73,7 @@ test('a gap that is over is told, and leaves the result ok', () => {
   const outcome = outcomeOf(storyWithoutCommands('first-light', 7), ['3s kill process=store-1']);
   expect(outcome.result).toBe('ok');
   expect(outcomeInEnglish(outcome)).toMatch(
-    /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were answered in the end/,
+    /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were eventually acknowledged/,
   );
 });
 
@@ -87,7 +87,7 @@ test('a transaction that waits for its start ts waits for all keys, in the journ
     result: 'degraded',
     service: { gaps: [{ startKey: '', endKey: '', untilMs: null }] },
   });
-  expect(outcomeInEnglish(outcome)).toMatch(/^No write has been answered for 3\.0 s/);
+  expect(outcomeInEnglish(outcome)).toMatch(/^No write has been acknowledged for 3\.0 s/);
   const waiting = engine.journal(0, engine.at).writes.filter(({ until }) => until === null);
   expect(waiting.length).toBeGreaterThan(0);
   expect(waiting).toHaveLength(outcome.service.waiting);
@@ -128,7 +128,7 @@ test('Regions without a majority are a gap although nobody writes', () => {
 test('a disaster is a gap until the application is served downstream', () => {
   const outcome = outcomeOf(storyOf('dr-undo'));
   expect(outcomeInEnglish(outcome)).toBe(
-    'Service was back after 2.3 s. 22 acknowledged transactions are lost.',
+    'Service was restored after 2.3 s. 22 acknowledged transactions are lost.',
   );
   expect(outcome.service).toMatchObject({ waiting: 0, stalled: false });
   expect(outcome.delivery).toMatchObject([{ state: 'lost', lost: 22 }]);
@@ -138,8 +138,8 @@ describe('no way of stopping the system reads as ok', () => {
   test.each([
     ['first-light', ['3s kill process=client-1'], 'A client has been stopped for 6.0 s'],
     ['first-light', ['3s pause process=client-1'], 'A client has been stopped for 6.0 s'],
-    ['txn-bank', ['1s kill process=pd-1'], 'No write has been answered'],
-    ['txn-bank', ['1s fault id=f fault=cut-link from=client-1 to=pd-1'], 'No write has been answered'],
+    ['txn-bank', ['1s kill process=pd-1'], 'No write has been acknowledged'],
+    ['txn-bank', ['1s fault id=f fault=cut-link from=client-1 to=pd-1'], 'No write has been acknowledged'],
     ['first-light', ['3s fault id=f fault=stall-lane process=store-1 lane=apply'], 'no service'],
     ['first-light', ['3s fault id=f fault=stall-lane process=store-2 lane=storage'], 'No write to Region'],
     [
@@ -147,11 +147,11 @@ describe('no way of stopping the system reads as ok', () => {
       ['3s fault id=f fault=stall-disk process=store-1', '3s fault id=g fault=stall-disk process=store-2'],
       'no service',
     ],
-    ['sql-sink', ['1.5s kill process=etcd-1'], 'behind and lacks changes'],
-    ['first-light', ['3s fault id=f fault=stall-disk process=r-store-101'], 'behind and lacks changes'],
-    ['sql-sink', ['1s pause process=mysql-1'], 'behind and lacks changes'],
-    ['mq-consumer', ['1s kill process=kafka-1'], 'has been in error since'],
-    ['ckpt-whole-way', ['3s pause process=mv-compute-1'], 'although their changefeed follows'],
+    ['sql-sink', ['1.5s kill process=etcd-1'], 'behind and is missing changes'],
+    ['first-light', ['3s fault id=f fault=stall-disk process=r-store-101'], 'behind and is missing changes'],
+    ['sql-sink', ['1s pause process=mysql-1'], 'behind and is missing changes'],
+    ['mq-consumer', ['1s kill process=kafka-1'], 'has been retrying after an error since'],
+    ['ckpt-whole-way', ['3s pause process=mv-compute-1'], 'although their changefeed is keeping up'],
     ['ckpt-whole-way', ['3s removeChangefeed changefeed=cf-1'], 'views have stopped'],
   ])('%s, %j', (story, script, words) => {
     const outcome = outcomeOf(withLighterLoad(storyWithoutCommands(story, 9), 3), script);

@@ -71,7 +71,7 @@ describe('a zone that is cut off', () => {
         .inspect('peer:1@3')
         ?.facts.map(({ value }) => value)
         .join(),
-    ).toContain('the apply worker of store-3 is stalled');
+    ).toContain('the apply worker on store-3 is stalled');
   });
 
   test('keeps its silences, and forgets them with the future that had them', () => {

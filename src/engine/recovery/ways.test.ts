@@ -125,7 +125,7 @@ test('a flashback goes to an older syncpoint, outlives a restart of its store, a
   run.until('recovery.phase', 2);
   for (const line of ['kill process=tool-1', 'kill process=r-store-101', 'restart process=r-store-101'])
     run.type(line, 0.1);
-  expect(run.type('cdc cli undo')).toContain('cannot be cancelled');
+  expect(run.type('cdc cli undo')).toContain('cannot be canceled');
   expect(run.type('recover way=flashback', 0)).toBe('');
   run.until('recovery.served');
   expect(run.bill).toMatchObject({ claimedTs: primaryTs, equal: true, tornTxns: 0 });

@@ -161,8 +161,8 @@ test('a database that commits and cannot say so has the rows already: the change
   expect(reasons).toEqual([
     'created',
     expect.stringMatching(/^the sink on capture-.#1 gave up: ErrMySQLDuplicateEntry$/),
-    'starts over',
-    'its checkpoint moves again',
+    'restarting',
+    'its checkpoint is advancing again',
   ]);
   expect(engine.drained).toBe(true);
   expect(engine.violations).toEqual([]);

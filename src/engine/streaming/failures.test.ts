@@ -160,7 +160,7 @@ test('a join that outgrows memory fails its actor, until it is dropped', () => {
     streamingStory([streamingClusterSpec([accounts])], { id: 'test', title: '', shows: '', workload }),
   ).to(2.5);
   const pairs = 'SELECT a.id FROM accounts a JOIN accounts b ON a.balance = b.balance';
-  expect(run.sql(pairs)).toContain('the query makes more than 10000 rows');
+  expect(run.sql(pairs)).toContain('the query produces more than 10000 rows');
   run.sql(`CREATE MATERIALIZED VIEW pairs AS ${pairs}`);
   expect(run.reports[0]?.restarts[0]?.cause).toBe('memory');
   run.sql('DROP MATERIALIZED VIEW pairs');

@@ -26,7 +26,7 @@ describe('the stories show what they tell', () => {
       'partial/alike',
     ]);
     expect(run.view('rich').why).toMatch(
-      /^waits for alike on global-compute-2, for [\d.]+ s ← alike on global-compute-2 has \d+ rows to go, 150 ms each$/,
+      /^waits for alike on global-compute-2, for [\d.]+ s ← alike on global-compute-2 has \d+ rows left to process, 150 ms each$/,
     );
     expect(run.view('accounts', 1)).toMatchObject({ why: '', logFor: ['alike'] });
     expect(run.to(17.5).late).toEqual([]);
@@ -66,10 +66,10 @@ describe('the stories show what they tell', () => {
 
   test('each policy chooses its epoch, and says why', () => {
     const run = story('ckpt-query-epoch');
-    expect(run.to(5.6).answer).toMatch(/epoch 5002: the newest .* \| 1000$/);
+    expect(run.to(5.6).answer).toMatch(/epoch 5002: the latest .* \| 1000$/);
     expect(run.to(7.6).answer).toMatch(/epoch 2002: .*\(accounts 7002, levels 2002\) \| 1000$/);
-    expect(run.to(9.6).answer).toMatch(/need not be one moment .* \| (?!1000)/);
-    expect(run.to(11.6).answer).toContain('epoch 3002: that of levels');
+    expect(run.to(9.6).answer).toMatch(/may be different points in time .* \| (?!1000)/);
+    expect(run.to(11.6).answer).toContain('epoch 3002: the epoch of levels');
     expect(run.to(15.4).answer).toBe('waits');
     expect(run.to(17).answer).toMatch(/not below 9002.* \| 1000$/);
     expect(run.to(19.6).answer).toContain('epoch 17002: this session has pinned it');
@@ -102,9 +102,9 @@ test('a view being created holds queries back under global-min, and not under cr
   const run = StreamingTestRun.of(streamingClusterSpec([accounts])).to(2.5);
   run.sql(`CREATE MATERIALIZED VIEW rich WITH (row_cost = '1s') AS ${rich.sql}`);
   run.to(4.5).sql("SET query_policy = 'global-min'");
-  expect(run.sql('SELECT count(*) FROM accounts')).toContain('epoch 2002: that of rich');
+  expect(run.sql('SELECT count(*) FROM accounts')).toContain('epoch 2002: the epoch of rich');
   run.sql("SET query_policy = 'created-min'");
-  expect(run.sql('SELECT count(*) FROM accounts')).toContain('epoch 4002: that of accounts');
+  expect(run.sql('SELECT count(*) FROM accounts')).toContain('epoch 4002: the epoch of accounts');
 });
 
 test('old epochs are deleted, and a session that has pinned one is told', () => {
@@ -144,7 +144,7 @@ test('the lag limit bounds the log, and the quick views pay for it', () => {
   );
   const said = Array.from({ length: 30 }, (_, i) => run.to(5 + i / 2).view('rich').why);
   expect(said.join('\n')).toContain(
-    'accounts has published nothing newer ← levels has reached the lag limit of 2 epochs',
+    'accounts has not published a newer epoch ← levels has reached the lag limit of 2 epochs',
   );
   const [limited, free] = run.reports.map(({ logKeptBytes }) => logKeptBytes);
   expect(limited).toBeLessThan((free ?? 0) / 2);
@@ -184,10 +184,10 @@ test.each([
   ['pause process=mv-compute-2', /^waits for levels on mv-compute-2, .* ← mv-compute-2 is paused$/],
   ['kill process=mv-meta', /^mv-meta is down$/],
   ['kill process=mv-s3', /an upload of mv-compute-\d failed ← mv-s3 is down$/],
-  ['fault id=f fault=stall-disk process=mv-meta', /^waits for a commit of mv-meta/],
+  ['fault id=f fault=stall-disk process=mv-meta', /^waiting for a commit on mv-meta/],
   [
     'kill process=kafka-1',
-    /^accounts has published nothing newer ← the newest watermark read from cf-1 .* ← kafka-1 is down$/,
+    /^accounts has not published a newer epoch ← the latest watermark read from cf-1 .* ← kafka-1 is down$/,
   ],
 ])('after %s a late view names the cause', (action, why) => {
   expect(

@@ -103,9 +103,9 @@ test('after a disaster a run is at rest once its recovery has ended', () => {
   const warningsAt = (untilUs: number) =>
     engineAt(storyOf('dr-redo', { stopWhenDrained: true, untilUs }), untilUs).report().warnings;
   expect(warningsAt(storyOf('dr-redo').untilUs)).not.toContain(
-    'not judged: the run did not come to rest before its end',
+    'not checked: the run did not quiesce before it ended',
   );
-  expect(warningsAt(5 * S)).toContain('not judged: the run did not come to rest before its end');
+  expect(warningsAt(5 * S)).toContain('not checked: the run did not quiesce before it ended');
 });
 
 test.each(['dr-redo', 'dr-undo'])('%s: a sweep waits for the recovery, not for the lost cluster', (id) => {

@@ -108,9 +108,9 @@ describe('action text', () => {
   });
 
   test.each([
-    ['splitRegion region=3', 'expected exactly one moment such as at=5s in "splitRegion region=3"'],
-    ['at=soon splitRegion region=3', 'at: expected a moment such as 5s or 300ms, at most 3600s, got "soon"'],
-    ['at=2h splitRegion region=3', 'at: expected a moment such as 5s or 300ms, at most 3600s, got "2h"'],
+    ['splitRegion region=3', 'expected exactly one time such as at=5s in "splitRegion region=3"'],
+    ['at=soon splitRegion region=3', 'at: expected a time such as 5s or 300ms, at most 3600s, got "soon"'],
+    ['at=2h splitRegion region=3', 'at: expected a time such as 5s or 300ms, at most 3600s, got "2h"'],
   ])('%s', (text, line) => {
     const parsed = parseTimedCommand(text);
     expect(parsed.ok ? 'accepted' : parsed.error).toBe(line);

@@ -52,7 +52,7 @@ test.each([
     'cdc cli changefeed create -c a --sink-uri=blackhole:// --start-ts=415241823337054209',
     '--start-ts: expected a TSO of this run, which starts at 463267587686400000, got 415241823337054209',
   ],
-  ['cdc cli changefeed create --sink-uri=blackhole://', 'Raftide does not make up an id'],
+  ['cdc cli changefeed create --sink-uri=blackhole://', 'Raftide does not generate an ID'],
   ['cdc cli changefeed create -c a --config=changefeed.toml', 'Raftide does not model --config'],
   ['cdc cli changefeed list', 'Raftide does not model "cdc cli changefeed list"'],
   ['tikv-br backup raw -s local:///tmp/backup', 'Raftide does not model local:// storage'],

@@ -157,7 +157,7 @@ describe('a bad document gets one line naming the path and what was expected', (
           ],
         },
       },
-      'cluster.azs[1].id: expected an id of its own, got "a"',
+      'cluster.azs[1].id: expected a unique ID, got "a"',
     ],
     [
       'a changefeed with nowhere to go',
@@ -167,7 +167,7 @@ describe('a bad document gets one line naming the path and what was expected', (
     [
       'a changefeed nobody works on',
       { ...minimal, cluster: { recovery: { az: 'az-1' }, changefeeds: [{ id: 'cf-1' }] } },
-      'cluster.changefeeds[0]: expected at least one entry in cluster.captures to work on it, got none',
+      'cluster.changefeeds[0]: expected at least one entry in cluster.captures to run it, got none',
     ],
     [
       'an empty range',
@@ -197,7 +197,7 @@ describe('a bad document gets one line naming the path and what was expected', (
     [
       'too many keys together',
       { ...minimal, workload: [{ kind: 'counter', id: 'w', threads: 1000, keys: 100_000 }] },
-      'workload[0].keys: expected at most 2000000 keys of all threads and workloads together, got 100000000',
+      'workload[0].keys: expected at most 2000000 keys in total across all threads and workloads, got 100000000',
     ],
     [
       'an unknown action',

@@ -21,10 +21,10 @@ test.each([
   ['SELECT * FROM alike', 'there is no view alike; there are accounts, levels, rich'],
   ['SELECT n FROM rich', 'there is no column n; there are rich.id, rich.balance'],
   ['SELECT sum(note) FROM accounts', 'column note is text, expected int'],
-  ['SELECT id, count(*) FROM accounts', 'column id must stand in GROUP BY'],
+  ['SELECT id, count(*) FROM accounts', 'column id must appear in GROUP BY'],
   ['SELECT id, id FROM accounts', 'two columns are named id'],
   ['SELECT balance FROM accounts JOIN levels ON id = n', 'both sides of the join have a column balance'],
-  ['SELECT id FROM accounts JOIN levels ON money = n', 'ON must compare a column of each side'],
+  ['SELECT id FROM accounts JOIN levels ON money = n', 'ON must compare a column from each side'],
   ['SELECT id FROM feed', 'only a view defined as SELECT * FROM feed reads the changefeed'],
 ])('a view defined as %s is refused', (sql, words) => {
   expect(problem(`cluster.streaming.views.3.sql=${sql}`)).toContain(
@@ -33,8 +33,8 @@ test.each([
 });
 
 test.each([
-  ['streaming.1.id=global', 'expected an id of its own'],
-  ['streaming.changefeed=cf-9', 'expected the id of an entry in cluster.changefeeds'],
+  ['streaming.1.id=global', 'expected a unique ID'],
+  ['streaming.changefeed=cf-9', 'expected the ID of an entry in cluster.changefeeds'],
   ['streaming.computeNodes=1', 'there is no compute node 2'],
   ['streaming.scope=table', 'connected'],
   ['changefeeds.sink=blackhole://', 'expected a changefeed into kafka://'],

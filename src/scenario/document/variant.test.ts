@@ -32,7 +32,7 @@ describe('changes as text', () => {
 
   it.each([
     ['--seed 5', 'expected --set, --on, --off or --do, got "--seed"'],
-    ['--off', '--off: what comes behind it is missing'],
+    ['--off', '--off: its value is missing'],
     [`--set 'a`, `a closing ' is missing`],
   ])('%s is refused: %s', (text, error) => {
     expect(parseChanges(text)).toEqual({ ok: false, error });

@@ -92,7 +92,7 @@ describe('a link of an edited run', () => {
       value: noise(i),
     }));
     const link = await encodeLink({ ...firstLight, commands });
-    expect(link.ok ? 'accepted' : link.error).toMatch(/^this run does not fit into a link/);
+    expect(link.ok ? 'accepted' : link.error).toMatch(/^this run does not fit in a link/);
   });
 });
 
@@ -163,26 +163,26 @@ describe('a link that cannot be read gets one line', () => {
       'https://example.org/',
       'link: expected something like #/first-light?seed=7, got "https://example.org/"',
     ],
-    ['#/frist-light', 'link: no story "frist-light" (did you mean first-light?)'],
-    ['#/toString', 'link: no story "toString"'],
+    ['#/frist-light', 'link: no built-in scenario "frist-light" (did you mean first-light?)'],
+    ['#/toString', 'link: no built-in scenario "toString"'],
     ['#/first-light?seed=-1', 'link: seed: expected a whole number, got "-1"'],
     [
       '#/first-light?seed=99999999999999999999',
       'link: seed: expected a whole number, got "99999999999999999999"',
     ],
-    ['#/first-light?t=soon', 'link: t: expected a moment such as 12.5s within the first hour, got "soon"'],
-    ['#/first-light?t=100h', 'link: t: expected a moment such as 12.5s within the first hour, got "100h"'],
+    ['#/first-light?t=soon', 'link: t: expected a time such as 12.5s within the first hour, got "soon"'],
+    ['#/first-light?t=100h', 'link: t: expected a time such as 12.5s within the first hour, got "100h"'],
     ['#/first-light?sel=<b>3', 'link: sel: expected something like region:3, got "<b>3"'],
     ['#/run/', 'link: expected #/run/v2.…, got "#/run/"'],
     ['#/run/v9.abcd', 'link: made by a newer Raftide (v9); this one reads up to v2'],
     ['#/run/v0.abcd', 'link: there is no version v0'],
-    ['#/run/v1.', 'link: damaged or cut short: it does not unpack; ask for it again'],
+    ['#/run/v1.', 'link: damaged or truncated: it cannot be decompressed; ask for it again'],
     [
       '#/run/v1.####',
-      'link: damaged or cut short: it is incomplete or has characters that do not belong there; ask for it again',
+      'link: damaged or truncated: it is incomplete or has invalid characters; ask for it again',
     ],
-    ['#/run/v1.AAAA', 'link: damaged or cut short: it does not unpack; ask for it again'],
-    [`#/run/v1.${'A'.repeat(LIMITS.linkChars)}`, 'link: 65545 characters, at most 65536 are read'],
+    ['#/run/v1.AAAA', 'link: damaged or truncated: it cannot be decompressed; ask for it again'],
+    [`#/run/v1.${'A'.repeat(LIMITS.linkChars)}`, 'link: too long: 65545 characters, and the limit is 65536'],
   ])('%s', async (link, line) => {
     expect(await errorOf(link)).toBe(line);
   });
@@ -191,7 +191,7 @@ describe('a link that cannot be read gets one line', () => {
     const link = await encodeLink({ ...firstLight, rate: 1 });
     const whole = link.ok ? link.value : '';
     for (let length = '#/run/v1.'.length; length < whole.length; length++) {
-      expect(await errorOf(whole.slice(0, length))).toMatch(/^link: damaged or cut short/);
+      expect(await errorOf(whole.slice(0, length))).toMatch(/^link: damaged or truncated/);
     }
   });
 
@@ -199,7 +199,7 @@ describe('a link that cannot be read gets one line', () => {
     const json = '{"doc":{"v":1,"id":"x"}}';
     expect(await errorOf(await runLink(json))).toBe('it was accepted');
     expect(await errorOf(await runLink(json.replace('"x"', '"y"'), checksum(json)))).toBe(
-      'link: damaged or cut short: its checksum does not match; ask for it again',
+      'link: damaged or truncated: its checksum does not match; ask for it again',
     );
   });
 
@@ -208,13 +208,13 @@ describe('a link that cannot be read gets one line', () => {
       'link: cluster.replicas: expected a whole number from 1 to 7, got 9',
     );
     expect(await errorOf(await runLink('{"doc":7}'))).toBe(
-      'link: damaged or cut short: its document is not of version 1; ask for it again',
+      'link: damaged or truncated: its document is not of version 1; ask for it again',
     );
     expect(await errorOf(await runLink('{"x":7}'))).toBe(
-      'link: damaged or cut short: it carries no scenario; ask for it again',
+      'link: damaged or truncated: it does not contain a scenario; ask for it again',
     );
     expect(await errorOf(await runLink('{"doc"'))).toBe(
-      'link: damaged or cut short: it is not JSON; ask for it again',
+      'link: damaged or truncated: it is not JSON; ask for it again',
     );
   });
 });

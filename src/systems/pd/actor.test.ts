@@ -390,8 +390,8 @@ describe('PD’s operators', () => {
     b.beat(region(1, '', KEY_M, 2), 1);
     expect(b.ended().map(([, reason]) => reason)).toEqual([
       'timed out',
-      'the store does not lead the Region',
-      'Region 1 changed meanwhile',
+      'the store is not the Region’s leader',
+      'Region 1 changed in the meantime',
     ]);
   });
 

@@ -88,7 +88,7 @@ describe('balance-leader', () => {
     expect(before).toBeGreaterThan(0);
     c.run(3);
     expect(created(c, /^balance leaders/)).toBe(before);
-    expect(rests(c, 'balance-leader').at(-1)).toMatch(/PD moves leaders above a difference of 10$/);
+    expect(rests(c, 'balance-leader').at(-1)).toMatch(/PD moves leaders only if the difference exceeds 10$/);
   });
 
   it('is as strict as tolerant-size-ratio says', () => {

@@ -243,7 +243,7 @@ describe('the members of a Region', () => {
   it('stay as they are where most of those left would not answer', () => {
     const { c } = removeHealthy({}, 5);
     expect(operators(c, 'pd.operator-cancelled')).toEqual([
-      'unsafe: most of the voters that would be left do not answer',
+      'unsafe: most of the remaining voters are not responding',
     ]);
     expect(places(c.regionOn(1, 1))).toBe('1:voter 2:voter 3:voter');
     expect(c.leaderOf(1)).toBe(1);
@@ -253,7 +253,7 @@ describe('the members of a Region', () => {
     const raft = { ...TEST_CONFIG.raft, logGcTickUs: 100_000, logGcCountLimit: 20 };
     const { c } = removeHealthy({ config: { ...TEST_CONFIG, raft } }, 1.5);
     expect(operators(c, 'pd.operator-cancelled')).toEqual([
-      'unsafe: most of the voters that would be left wait for a snapshot',
+      'unsafe: most of the remaining voters are waiting for a snapshot',
     ]);
     expect(places(c.regionOn(1, 1))).toBe('1:voter 2:voter 3:voter');
   });

@@ -38,7 +38,7 @@ describe('a peer that nobody leads any more', () => {
     c.admin(1, { type: 'remove-peer', store: 4 });
     c.run(12);
     expect(c.regionOn(4, 1)).toBeNull();
-    expect(reasonOf(c, 4, 1)).toBe('PD says that it was removed');
+    expect(reasonOf(c, 4, 1)).toBe('PD reports that it was removed');
   });
 
   it('asks PD also as a learner, which never forgets its leader', () => {
@@ -53,7 +53,7 @@ describe('a peer that nobody leads any more', () => {
       );
     c.admin(1, { type: 'remove-peer', store: 4 });
     c.run(12);
-    expect(reasonOf(c, 4, 1)).toBe('PD says that it was removed');
+    expect(reasonOf(c, 4, 1)).toBe('PD reports that it was removed');
   });
 
   it('stays where PD says that it is still a member', () => {
@@ -115,7 +115,7 @@ describe('a peer that nobody leads any more', () => {
     c.run(5);
     expect(c.regionOn(3, 2)).toBeNull();
     c.run(8);
-    expect(reasonOf(c, 3, 1)).toBe('it was removed meanwhile');
+    expect(reasonOf(c, 3, 1)).toBe('it was removed in the meantime');
     expect(c.regionOn(4, 2)?.startKey).toBe('');
   });
 });

@@ -45,7 +45,7 @@ test('the parts of an outcome tell what is missing', () => {
   const safety = { judged: 2, violated: ['c'], noticed: [] };
   expect(parts(outcomeWith({ atMs: 5_000, safety, delivery: [FEED] }, service))).toEqual([
     'Violated: Leaders are single. No client or target noticed.',
-    'No write to Region 2 has been answered for 4.0 s. The only thread waits. Time without service: 4.0 s of 5.0 s.',
+    'No write to Region 2 has been acknowledged for 4.0 s. The only thread is waiting. Time without service: 4.0 s of 5.0 s.',
     'Changefeed cf-1 is 1.2 s behind.',
     'Nothing was left out.',
   ]);
@@ -57,7 +57,7 @@ test('readers have a part of their own, with the gap that is open and a longer o
   const reads = { answered: 5, failed: 2, waiting: 1, stopped: 0, waits: [], stuck: 1, longestGap, openGaps };
   const outcome = outcomeWith({ atMs: 10_000, reads });
   expect(parts(outcome)[2]).toBe(
-    'Reader “near” has had no answer for 2.0 s. Reader “far” had no answer for 3.0 s, from 1.0 s on. Two reads failed.',
+    'Reader “near” has had no response for 2.0 s. Reader “far” got no response for 3.0 s, starting at 1.0 s. Two reads failed.',
   );
   await loadLanguage('zh');
   expect(parts(outcome)[2]).toMatch(/^读客户端“near”未收到响应，已持续 2.0 s。/);
@@ -74,10 +74,10 @@ const FASTER: Effect = { figure: 'latency', subject: null, a: 3.5, b: 2.1 };
 test.each<[readonly Effect[], string]>([
   [[], 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.'],
   [[OUTAGE], 'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s.'],
-  [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average, not 3.5 ms.'],
+  [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average instead of 3.5 ms.'],
   [
     [FASTER, OUTAGE],
-    'The variant has a gain and a price in 3 of 3 pairs of runs. The gain: writes take 2.1 ms on average, not 3.5 ms. The price: 9.9 s without service, not 0 s.',
+    'The variant has a gain and a price in 3 of 3 pairs of runs. The gain: writes take 2.1 ms on average instead of 3.5 ms. Side effects: 9.9 s without service, not 0 s.',
   ],
   [
     [{ figure: 'violation', subject: 'causality', a: 0, b: 2 }],
@@ -94,7 +94,7 @@ test('many effects are counted, in Chinese too', async () => {
     a: 500,
     b: 4_000,
   }));
-  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
+  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind instead of 0.5 s; 2 more\.$/);
   await loadLanguage('zh');
   expect(describeRunDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
 });

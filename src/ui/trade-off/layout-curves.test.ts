@@ -109,7 +109,7 @@ test('a dial says which of its values TiCDC does not accept', () => {
 test('RPO points to the median at risk', () => {
   const curves = curvesOf('dr-undo', 'own:2s');
   expect(noteOnTradeOff({ ...curves, plan: { ...curves.plan, figures: ['rpoMs', 'rtoMs'] } })).toMatchObject({
-    words: expect.stringContaining('moment of the disaster'),
+    words: expect.stringContaining('timing of the disaster'),
     offer: { change: { figures: 'medianAtRiskMs,rpoMs' } },
   });
 });
@@ -121,7 +121,7 @@ test('an outage that nearly doubles is given as a range', () => {
     { ...first, figures: { ...first.figures, withoutServiceMs: 1_100 + 250 * i } },
   ]);
   expect(noteOnTradeOff({ ...curves, answers }).words).toMatch(
-    /from 1.1.s to 2.1.s, but one seed cannot tell/,
+    /from 1.1.s to 2.1.s, but one seed cannot distinguish/,
   );
 });
 
