@@ -25,7 +25,7 @@ test('keys are put, read, swapped and deleted by hand, and the cluster answers',
   await type('get key=hand');
   await expect(answers).toContainText('"made", version');
   await type('cas key=hand expected=other value=no');
-  await expect(answers).toContainText('not swapped: it holds "made"');
+  await expect(answers).toContainText('not swapped: the current value is "made"');
   await type('delete key=hand');
   await type('put key=hand value=x store=9');
   await expect(answers).toContainText('StoreNotMatch: there is no store 9');

@@ -219,7 +219,7 @@ test('on a phone every screen of a run has one badge, in sight @full', async ({ 
 });
 
 freshTest('a run claims to have every write only until it has lost one', async ({ page }) => {
-  const claims = /every write up to|all copied|final below|writes replicated|has every change/;
+  const claims = /every write up to|all copied|final below|writes replicated|is fully caught up/;
   const link = await encodeLink(
     { ...staleLeaderStory, rules: { off: ['R-CHECK-LEADER'] } },
     { at: 0, selection: null },

@@ -147,7 +147,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
 
   test('it runs headless, and serves the page', async () => {
     expect(run(folder, 'npx', '--no', 'raftide', 'run', 'first-light', '--until', '5s')).toMatch(
-      /^ok: \d+ checks held, every write was acknowledged/m,
+      /^ok: \d+ checks passed, every write was acknowledged/m,
     );
     await whileServed(folder, 'node_modules/raftide/scripts/bin.mjs', async (address) => {
       const [, script = ''] = /src="(.*?\.js)"/.exec(await (await fetch(address)).text()) ?? [];

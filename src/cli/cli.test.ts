@@ -89,7 +89,7 @@ describe('run', () => {
     expect(out).toMatch(/^write {2,}4 {2,}1\.50 ms {2,}2\.00 ms {2,}3\.00 ms {2,}250 ms$/m);
     expect(out).toMatch(/^cdc {2,}— {2,}— /m);
     expect(out).toMatch(/2\.0 MiB between zones/);
-    expect(out).toMatch(/ok: 1 check held, every write was acknowledged\n$/);
+    expect(out).toMatch(/ok: 1 check passed, every write was acknowledged\n$/);
   });
 
   test('applies every override, in one document', async () => {
@@ -221,7 +221,9 @@ describe('run', () => {
       'x.json': JSON.stringify({ v: 1, id: 'x', title: 'X', untilUs: '0.2s', commands, beats }),
     };
     const { err } = await cli(['run', 'x.json'], { files, real: true });
-    expect(err).toMatch(/^note: the caption "paused" never appeared: it waits for process.paused no. 1, .*\n$/);
+    expect(err).toMatch(
+      /^note: the caption "paused" never appeared: it waits for process.paused no. 1, .*\n$/,
+    );
   });
 
   test('says with a link how to reproduce a bug of its own', async () => {

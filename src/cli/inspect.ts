@@ -25,7 +25,7 @@ const ZONE_LABEL_FLAG: Flag = {
 
 export const INSPECT_COMMAND: CliCommand = {
   name: 'inspect',
-  summary: "Analyze output from a real cluster, or plan a change to it.",
+  summary: 'Analyze output from a real cluster, or plan a change to it.',
   usage: ['<file>…'],
   arguments: { '<file>': 'Output of pd-ctl or cdc cli, log lines or await-trees; - is standard input.' },
   words: [1, 10_000],
@@ -145,7 +145,11 @@ function asText({ summary, problems, sections, plan }: InspectReport): string {
   const blocks = sections.map(({ title, facts }) => [
     title,
     ...facts.map(({ state, words, more, stories }) => {
-      const sentences = [words, ...more, ...(stories.length > 0 ? [`Scenarios: ${stories.join(', ')}.`] : [])];
+      const sentences = [
+        words,
+        ...more,
+        ...(stories.length > 0 ? [`Scenarios: ${stories.join(', ')}.`] : []),
+      ];
       return `  ${state.padEnd(9)}${wrapText(sentences.join(' '), 100, 11)}`;
     }),
   ]);

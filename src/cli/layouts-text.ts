@@ -55,7 +55,9 @@ function layoutText(layout: ScenarioDoc, dropped: readonly string[], results: La
     `${layout.id}: ${dataCopyCountOf(layout)} copies; per write, ${bytes(healthyMetrics.crossZoneBytesPerWrite)} across zones, ${bytes(healthyMetrics.crossCityBytesPerWrite)} across cities`,
     ...(customTimersOf(layout).length > 0 ? [`custom timeouts: ${customTimersOf(layout).join(', ')}`] : []),
     ...(dropped.length > 0 ? [`warning: a topology does not use ${dropped.join(', ')}`] : []),
-    ...(healthyMetrics.violated.length > 0 ? [`NOT ok in steady state: ${healthyMetrics.violated.join(', ')}`] : []),
+    ...(healthyMetrics.violated.length > 0
+      ? [`NOT ok in steady state: ${healthyMetrics.violated.join(', ')}`]
+      : []),
     `a write        ${formatEach(healthyMetrics.writeMs, (ms) => ms)}`,
     `a leader read  ${formatEach(healthyMetrics.reads, ({ leaderMs }) => leaderMs)}`,
     `a stale read   ${formatEach(healthyMetrics.reads, ({ staleMs }) => staleMs)} (of data that is ${STALENESS_US / US_PER_S} s old)`,

@@ -21,7 +21,9 @@ test('an outage is an answer', async () => {
 });
 
 test('the text says that a stop has no end', async () => {
-  expect((await cli(SMALL)).out).toMatch(/^city:a +a1 +no end +\d+ +- +6 of 6 +a person must rebuild the cluster/m);
+  expect((await cli(SMALL)).out).toMatch(
+    /^city:a +a1 +no end +\d+ +- +6 of 6 +a person must rebuild the cluster/m,
+  );
 });
 
 test.each([

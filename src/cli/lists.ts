@@ -87,7 +87,10 @@ function printLibrary(args: Args, io: Io): Promise<number> {
   const stories =
     fullMatches.length > 0
       ? fullMatches.map(({ id, title, shows }) => entry(id, title, shows))
-      : [`No scenario matches all of these words.${nearest.length > 0 ? ' Closest matches:' : ''}`, ...nearest];
+      : [
+          `No scenario matches all of these words.${nearest.length > 0 ? ' Closest matches:' : ''}`,
+          ...nearest,
+        ];
   return print(io, args, fullMatches, [...actionLines(query), ...stories]);
 }
 

@@ -177,7 +177,9 @@ function onTimers(source: LoadedScenario, args: Args, io: Io): Result<LoadedScen
     return ok(source);
   }
   if (name === 'production' && storyShowsRule(scenario.id))
-    io.err(`note: ${scenario.id} depends on a race under shortened timeouts; with production timeouts the race may not happen\n`);
+    io.err(
+      `note: ${scenario.id} depends on a race under shortened timeouts; with production timeouts the race may not happen\n`,
+    );
   const at = viewpoint.at === null ? null : scaleTimeToTimers(scenario, timers, viewpoint.at);
   return ok({
     ...source,

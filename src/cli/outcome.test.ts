@@ -32,7 +32,7 @@ describe('run', () => {
   });
 
   test.each([
-    [BARE, 0, 'ok: 28 checks held, every write was acknowledged, cf-1 follows'],
+    [BARE, 0, 'ok: 28 checks passed, every write was acknowledged, cf-1 follows'],
     [
       [...BARE, '--do', CUT],
       1,
@@ -45,7 +45,10 @@ describe('run', () => {
   });
 
   test.each([
-    [[], 'ok: 17 checks held, every write was acknowledged, but reader “nearest” got no response for 6.1 s'],
+    [
+      [],
+      'ok: 17 checks passed, every write was acknowledged, but reader “nearest” got no response for 6.1 s',
+    ],
     [['--until', '9s'], 'but 2 reads still wait, and reader “nearest” has had no response for 3.0 s'],
     [['--until', '300ms'], 'no read has completed'],
   ])('ends with the longest gap of its readers: %j', async (flags, words) => {

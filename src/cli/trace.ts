@@ -58,7 +58,8 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))
     return fail(`--format: expected ${FORMATS.join(', ')}, got ${JSON.stringify(format)}`);
-  if (format === 'jepsen' && args.has('--kinds')) return fail('--kinds: cannot be combined with --format jepsen');
+  if (format === 'jepsen' && args.has('--kinds'))
+    return fail('--kinds: cannot be combined with --format jepsen');
   const kinds = readKinds(args.value('--kinds'));
   if (!kinds.ok) return kinds;
   const checks = readChecksFlag(args.value('--checks'), deps.checks);

@@ -29,7 +29,9 @@ test.each([0, 2])('a PD that knows %i of 10 leaders may have restarted', (report
     expect(factsOf(texts).filter(({ state }) => state === 'broken')).toEqual([]);
     expect(findingsText(...texts)).toMatch(/PD may have restarted.*too few of the leaders/);
   }
-  expect(findingsText(...both)).toContain('If z2 dies, no Region stops. The number of leaders that would move is unknown.');
+  expect(findingsText(...both)).toContain(
+    'If z2 dies, no Region stops. The number of leaders that would move is unknown.',
+  );
   expect(planClusterChange(clusterFromTexts(...both), 'restart')).toEqual({
     ok: false,
     error: ['plan.unreported'],

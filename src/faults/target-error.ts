@@ -20,8 +20,7 @@ const params = [
 
 export const targetErrorFault: FaultKind = {
   id: 'target-error',
-  about:
-    'Makes a database, queue or bucket reject writes with one of its own errors, without applying them.',
+  about: 'Makes a database, queue or bucket reject writes with one of its own errors, without applying them.',
   source: 'tiflow: pkg/errorutil/util.go',
   params,
   example: { process: 'mysql-1', error: 'read-only' },

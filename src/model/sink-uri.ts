@@ -163,7 +163,9 @@ function queueOf({ host, path, parameters: given }: UriParts): Result<SinkSpec> 
   const topic = path.replaceAll(/^\/+|\/+$/g, '');
   const server = HOST_PATTERN.exec(host.split(',')[0] ?? '')?.[1];
   if (server !== undefined && RESERVED_HOST_PATTERN.test(server))
-    return fail(`expected a broker such as kafka-1:9092; ${server} is reserved for one of Raftide's own servers`);
+    return fail(
+      `expected a broker such as kafka-1:9092; ${server} is reserved for one of Raftide's own servers`,
+    );
   if (server === undefined)
     return fail(`expected a broker such as kafka-1:9092, got ${JSON.stringify(host)}`);
   if (topic === '') return fail('CDC:ErrKafkaInvalidConfig: no topic is specified in sink-uri');

@@ -324,7 +324,9 @@ function find(scenario: Scenario): Result<ScenarioDoc> {
   const story = libraryDoc(scenario);
   if (story !== null) return ok(story);
   const ids = libraryList().map(({ id }) => id);
-  return fail(`scenario: no built-in scenario ${JSON.stringify(scenario.slice(0, 60))}${didYouMean(scenario, ids)}`);
+  return fail(
+    `scenario: no built-in scenario ${JSON.stringify(scenario.slice(0, 60))}${didYouMean(scenario, ids)}`,
+  );
 }
 
 function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<ScenarioDoc> {

@@ -99,7 +99,9 @@ export class Controls {
     await this.raftide.sentence();
     await this.settle();
     await button.waitFor({ timeout: this.timeoutMs }).catch(() => {
-      throw new DemoError('why: the run has not violated an invariant, and its scenario does not demonstrate a safety rule');
+      throw new DemoError(
+        'why: the run has not violated an invariant, and its scenario does not demonstrate a safety rule',
+      );
     });
     await this.click('why', button);
   }

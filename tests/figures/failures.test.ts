@@ -25,7 +25,9 @@ test('refused writes are time without service, with their cause, until timestamp
   expect(service.waits).toMatchObject([{ refused: true, cause: { who: ['pd-1'], end: 'restart' } }]);
   expect(service.latency?.count).toBe(service.offered - service.failed);
   const { plain } = narrateRun(engine, STORY);
-  expect(plain).toMatch(/^You killed pd-1\. Writes to .* are failing because no timestamps are available: pd-1 is down\. In/);
+  expect(plain).toMatch(
+    /^You killed pd-1\. Writes to .* are failing because no timestamps are available: pd-1 is down\. In/,
+  );
   expect(plain).toContain(`In the whole run, ${service.failed} writes have failed or timed out.`);
   engine.advance(7 * US_PER_S);
   expect(engine.frame().outcome.service.gaps.filter(({ untilMs }) => untilMs === null)).toEqual([]);

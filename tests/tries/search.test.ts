@@ -75,7 +75,9 @@ test('an unsafe recovery is the last resort and no winner, and nothing else is a
     5,
   );
   expect([names, best]).toEqual([['removeFailedStores stores=2,3', 'Do nothing'], 0]);
-  expect(verdict).toMatch(/The last resort is “removeFailedStores stores=2,3”: store 2 is permanently removed/);
+  expect(verdict).toMatch(
+    /The last resort is “removeFailedStores stores=2,3”: store 2 is permanently removed/,
+  );
 });
 
 test.runIf(TEST_ALL)('a dead database is started, and its changefeed taken out of its backoff', async () => {

@@ -51,9 +51,7 @@ test.each(Array.from({ length: drawsOf(2) }, (_, i) => i + 1))(
       row('Write latency', must(writes.slowestMs, 'a write')),
       row('Lag of cf-1', must(untouched.worstLagMs, 'a lag')),
       `Each mitigation is applied ${formatRoundedMs(waitMs)} after the fault.`,
-      gaps.length === 0
-        ? 'All keys remain available'
-        : `no service for ${formatRoundedMs(withoutServiceMs)}`,
+      gaps.length === 0 ? 'All keys remain available' : `no service for ${formatRoundedMs(withoutServiceMs)}`,
       ...(gaps.length === 0
         ? []
         : [
@@ -72,7 +70,9 @@ test('a write-up tells of missing replicas, and of a recovery that is too young 
   const fault = ['--do', 'at=2s killAz az=az-2', '--at', '2.2s', '--try', 'resignOwner'];
   const text = await printed('tries', ...QUIET, ...fault, '--until', '7s', '--write-up', 'html');
   // Lag and writes are usual from 5.2 s on, and a recovery must last for 3 s.
-  expect(text).toContain('the cluster looks healthy after 5.0 s, but the simulation ends too soon to confirm a recovery.');
+  expect(text).toContain(
+    'the cluster looks healthy after 5.0 s, but the simulation ends too soon to confirm a recovery.',
+  );
   expect(text).toContain('After 5.0 s, Regions are still under-replicated.');
   expect(text).toContain('Plotted metric: Checkpoint lag.');
   expect(text).not.toContain('before the cluster recovers');

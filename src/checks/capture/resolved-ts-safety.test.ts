@@ -143,7 +143,9 @@ describe('resolved ts safety', () => {
     ).toEqual([]);
     expect(
       runCheck(resolvedTsSafetyCheck, captured().resolved(1, 100, [1, 11]).sent(1, 1, 11, 'a', 90)).words,
-    ).toEqual(['Region 1: store 1 sent key a at 0 ms, logical 90 for request 11 after resolved ts 0 ms, logical 100']);
+    ).toEqual([
+      'Region 1: store 1 sent key a at 0 ms, logical 90 for request 11 after resolved ts 0 ms, logical 100',
+    ]);
     const ended = captured().add({
       kind: 'cdc.error',
       store: 1,

@@ -20,7 +20,9 @@ describe('leases', () => {
   it('are over when another store has applied an entry of a later term', () => {
     const verdict = runCheck(leaseDisjointCheck, led().leader(1, 2, 6).applied(1, 2, 7, '6:2').read(1, 1, 5));
     expect(verdict.words).toHaveLength(1);
-    expect(verdict.words[0]).toContain('lease read in term 5, although store 2 has applied an entry of term 6');
+    expect(verdict.words[0]).toContain(
+      'lease read in term 5, although store 2 has applied an entry of term 6',
+    );
   });
 
   it('count a snapshot of a later term as applied', () => {

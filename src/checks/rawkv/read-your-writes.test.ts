@@ -26,7 +26,9 @@ describe('read your writes', () => {
 
   it('reports an older value after a newer one was acknowledged', () => {
     const history = written().put(2, 'a', '8', 60).got(3, 'a', '7');
-    expect(runCheck(readYourWritesCheck, history).words[0]).toContain('read “7”, although “8” at 0 ms, logical 60');
+    expect(runCheck(readYourWritesCheck, history).words[0]).toContain(
+      'read “7”, although “8” at 0 ms, logical 60',
+    );
   });
 
   it('accepts the older value while the newer write is not acknowledged when the read begins', () => {

@@ -290,6 +290,8 @@ describe('calm leadership', () => {
       return runCheck(leaderStabilityCheck, history).words;
     };
     expect(afterRemovalFrom(1)).toEqual([]);
-    expect(afterRemovalFrom(3)).toEqual([expect.stringContaining('store 1 still believes that it is the leader')]);
+    expect(afterRemovalFrom(3)).toEqual([
+      expect.stringContaining('store 1 still believes that it is the leader'),
+    ]);
   });
 });

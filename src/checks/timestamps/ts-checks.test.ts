@@ -157,7 +157,9 @@ describe('stamped by a valid leader', () => {
       .leader(1, 1, 7)
       .synced(1, 1, 7)
       .proposed({ region: 1, index: 9, key: 'a', ts: 11, request: 7, term: 7 });
-    expect(runCheck(stampedUnderLeadershipCheck, history).words[0]).toContain('other stores may have been leader since');
+    expect(runCheck(stampedUnderLeadershipCheck, history).words[0]).toContain(
+      'other stores may have been leader since',
+    );
   });
 
   it('tells attempts of one request apart by their timestamps', () => {

@@ -98,7 +98,8 @@ const BENCH_DESCRIPTIONS: Readonly<Record<string, HelpText>> = {
   tables: 'What the number of tables costs in CPU time.',
   keys: 'How the number of keys written affects the CPU time of an idle second.',
   transactions: 'What the size of a transaction costs in CPU time.',
-  tries: 'The CPU time of five mitigations run from a shared starting point, compared with five full replays.',
+  tries:
+    'The CPU time of five mitigations run from a shared starting point, compared with five full replays.',
   wait: 'What it costs to reach the end of PD’s wait for a lost zone, in CPU time.',
   [SEEK]: 'What going back in time costs (takes minutes).',
   [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',
@@ -114,7 +115,8 @@ export const BENCH_COMMAND: CliCommand = {
   details: `Without a name it runs these: ${[CALIBRATION, ...Object.keys(BENCHES)].join(', ')}.`,
   usage: ['[name]', 'hunt [rule]…'],
   arguments: {
-    '[rule]': 'A safety rule to disable and hunt for (default: every rule that is enabled and guarded by a check).',
+    '[rule]':
+      'A safety rule to disable and hunt for (default: every rule that is enabled and guarded by a check).',
     '[name]': 'One of the following.',
     ...BENCH_DESCRIPTIONS,
   },
@@ -157,7 +159,9 @@ async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<
     return fail(`bench: ${inapplicableFlag} is ${selectedBench === HUNT ? 'not' : 'only'} for bench hunt`);
   if (selectedBench === HUNT) return benchHunt(args, io, deps);
   if (args.positional.length > 1)
-    return fail(`bench: unexpected argument ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
+    return fail(
+      `bench: unexpected argument ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`,
+    );
   const size = readSize(args);
   if (!size.ok) return size;
   const { runs, seconds } = size.value;

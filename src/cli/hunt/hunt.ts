@@ -155,7 +155,8 @@ async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<R
 }
 
 function progressText({ phase, tried, shrunk, harm, futures }: HuntState, spent: number): string {
-  if (futures !== null) return `continuations: ${futures.dropped.length + futures.kept.length} starting points done`;
+  if (futures !== null)
+    return `continuations: ${futures.dropped.length + futures.kept.length} starting points done`;
   if (harm !== null) return `hunting for a client-visible anomaly: ${harm.runs} runs`;
   if (phase === 'shrinking') return `shrinking: ${shrunk?.kept.length} commands left`;
   return `hunting: ${tried.runs} runs, ${Math.floor(100 * spent)}% of the budget`;

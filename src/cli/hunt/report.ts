@@ -223,8 +223,7 @@ function indented(lines: readonly string[]): string[] {
 function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: boolean): readonly string[] {
   if (found === null && stopped)
     return [`The hunt for a client-visible anomaly was stopped after ${countWithNoun(runs, 'run')}.`];
-  if (found === null)
-    return [`${countWithNoun(runs, 'more run')} found no client-visible anomaly.`];
+  if (found === null) return [`${countWithNoun(runs, 'more run')} found no client-visible anomaly.`];
   return [
     ...stepLines(`A client-visible anomaly appears in trial ${found.trial}.`, found),
     `At ${moment(found.atMs)}, ${found.check} fails: ${found.words}`,

@@ -118,7 +118,10 @@ describe('shards', () => {
         { a, b, c: await other('--checks', 'causality') },
         '--checks is "all" in one and ["causality"] in the other',
       ],
-      [{ a, b, c: c.replace(`"${RELEASE_NAME}+`, '"0.0.1+') }, 'a and c are from different sweeps: version is'],
+      [
+        { a, b, c: c.replace(`"${RELEASE_NAME}+`, '"0.0.1+') },
+        'a and c are from different sweeps: version is',
+      ],
       [{ a, whole: whole.json }, 'number of shards is 3 in one and 1 in the other'],
       [{ a, b, c: '' }, 'c: is empty'],
       [{ a, b, c: c.slice(0, 100) }, 'c: is not a report'],

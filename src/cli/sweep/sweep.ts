@@ -77,7 +77,8 @@ async function sweep(args: Args, io: Io, deps: CliDependencies): Promise<Result<
       return fail(`sweep merge: no flag ${flag} here; there are only --json and --strict`);
     return mergeShardReports(rest, args, io, deps.heapBytes);
   }
-  if (rest.length > 0) return fail(`sweep: unexpected argument ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
+  if (rest.length > 0)
+    return fail(`sweep: unexpected argument ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
   const printsJob = wantsSchedulerJob(args);
   // A printed job defaults to one thread per shard, because a scheduler distributes those best.
   const plan = await readPlan(args, io, deps, printsJob ? 1 : deps.cpus);

@@ -218,12 +218,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'risk',
     'is blocking GC at 2025-03-04 08:00:00 UTC',
   ],
-  [
-    'a round that fails',
-    logLine('[gc worker] resolve locks failed', {}),
-    'broken',
-    'A GC round failed',
-  ],
+  ['a round that fails', logLine('[gc worker] resolve locks failed', {}), 'broken', 'A GC round failed'],
   [
     'no leader, in the old format',
     '2018/08/03 17:44:28.277 WARN store.rs:28: [region 12] 13 leader missing longer than abnormal_leader_missing_duration',

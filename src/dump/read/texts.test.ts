@@ -258,7 +258,9 @@ describe('jq and grep', () => {
   test('the stores of each Region give the losses, unless a filter has picked some', () => {
     expect(findingsText(pdCtlStoreOutput(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
     const picked = JQ_REGIONS.replace(']}"', '] | select(length == 3)}"');
-    expect(findingsText(pdCtlStoreOutput(SKETCH), picked)).toContain('If quay goes down, at least 1 Region stops');
+    expect(findingsText(pdCtlStoreOutput(SKETCH), picked)).toContain(
+      'If quay goes down, at least 1 Region stops',
+    );
   });
 
   test('two excerpts of the stores add up', () => {
@@ -378,11 +380,7 @@ test.each([
     'TIKV_STORE_STATUS',
   ],
   ['| Id | User |\n+--+\n| 1 | root |\n+--+\n', 'a table', 'TIKV_STORE_STATUS'],
-  [
-    'NAME     READY   STATUS\nbasic-pd-0   1/1   Running\n',
-    'a kubectl listing',
-    'kubectl get tidbcluster',
-  ],
+  ['NAME     READY   STATUS\nbasic-pd-0   1/1   Running\n', 'a kubectl listing', 'kubectl get tidbcluster'],
   ['{"id": 71, "max_peer_count": 3}\n', 'JSON of an unknown kind', 'pd-ctl store'],
   ...[
     '[{"id": "7a-4f", "is-owner": true, "address": "192.0.2.1:8300"}]\n',

@@ -27,7 +27,8 @@ export const captureSentences = {
     `Region ${region} has sent nothing for ${formatDurationMs(ms)}: its subscription is dead. A lock would not stop its events.`,
   'lag.table': (table: number) => `It is blocking table ${table}.`,
   'lag.ddl': 'It contains the DDL job list, so all tables are blocked.',
-  'lag.events': 'Events are still arriving, so a lock or a stuck resolver in TiKV is blocking the resolved ts.',
+  'lag.events':
+    'Events are still arriving, so a lock or a stuck resolver in TiKV is blocking the resolved ts.',
   'lag.no-lock': 'TiCDC found no lock to resolve. Look for `the max gap of` in TiKV’s log.',
   'lag.fell-back': (region: number, ms: number) =>
     `The resolved ts of Region ${region} regressed by ${formatDurationMs(ms)}. TiCDC ignores this; if it keeps happening, suspect a bug and upgrade.`,
@@ -97,8 +98,8 @@ export const captureSentences = {
   'barrier.actor': (id: number, ms: number, executor: string) =>
     `Actor ${id} is blocking the barrier: its epoch has been open for ${formatDurationMs(ms)}, and it is waiting in \`${executor}\`.`,
   'barrier.leaf': (name: string) => `The innermost call is \`${name}\`.`,
-  'barrier.among': (count: number) =>
-    `This is based on the ${plural(count, 'actor')} in the pasted output.`,
+  'barrier.among': (count: number) => `This is based on the ${plural(count, 'actor')} in the pasted output.`,
   'barrier.state-store': 'All busy actors are waiting for the state store, so check that first.',
-  'barrier.elsewhere': 'These actors are only waiting for other actors. Paste the await-trees of all compute nodes.',
+  'barrier.elsewhere':
+    'These actors are only waiting for other actors. Paste the await-trees of all compute nodes.',
 };

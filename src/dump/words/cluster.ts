@@ -27,7 +27,8 @@ export const clusterSentences = {
     'PD may have restarted: it only learns of a leader from that leader’s heartbeat, and writes can continue in the meantime. Paste again in a minute. If leaders are still missing, check TiKV’s log.',
   'region.few-voters': (ids: Ids, wanted: number) =>
     `${regionListWithHave(ids)} fewer than ${wanted} voters.`,
-  'region.down': (ids: Ids, on: Ids) => `${regionListWithHave(ids)} an unresponsive replica (down peer), on ${storeList(on)}.`,
+  'region.down': (ids: Ids, on: Ids) =>
+    `${regionListWithHave(ids)} an unresponsive replica (down peer), on ${storeList(on)}.`,
   'region.pending': (ids: Ids, on: Ids) =>
     `${regionListWithHave(ids)} a lagging replica (pending peer), on ${storeList(on)}.`,
   'region.waits': (ids: Ids) =>
@@ -88,7 +89,8 @@ export const clusterSentences = {
     `${regionListWithHave(ids)} no voter to spare until a lagging replica has caught up. Keep ${storeList(on)} running.`,
   'loss.waits': (ids: Ids) => `However, writes to ${regionList(ids)} then wait for a lagging replica.`,
   'loss.moves-unknown': 'The number of leaders that would move is unknown.',
-  'loss.besides': (count: number) => `That is in addition to ${plural(count, 'Region')} already without a majority.`,
+  'loss.besides': (count: number) =>
+    `That is in addition to ${plural(count, 'Region')} already without a majority.`,
   'loss.zone-bounds': (zone: string, least: number, most: number, all: number) =>
     `If ${zone} goes down, ${least === most ? '' : `${formatInteger(least)} to `}${formatInteger(most)} of about ${plural(all, 'Region')} become unavailable.`,
   'loss.store-bounds': (id: number, least: number, most: number, all: number) =>
@@ -110,7 +112,8 @@ export const clusterSentences = {
   'slow.busy': (id: number, ms: number, entries: number) =>
     `Store ${id} took ${formatDurationMs(ms)} for one batch of ${formatInteger(entries)} log entries: it may be overloaded.`,
   'slow.look': (ms: number) => `Check its disk latency just before ${formatUtc(ms)}.`,
-  'slow.everybody': 'Regions whose leader is on this store are blocked, and so is every request that touches one of them.',
+  'slow.everybody':
+    'Regions whose leader is on this store are blocked, and so is every request that touches one of them.',
   'slow.score': (id: number, score: number, leaders: number | null) =>
     `Store ${id} has a slow score of ${score}${leaders === null ? '' : ` and is the leader of ${plural(leaders, 'Region')}`}.`,
   'slow.evicts':

@@ -75,7 +75,8 @@ export const inputSentences = {
     `${name}: line ${line} (“${words}”) was not recognized${others === 0 ? '' : `, nor ${others === 1 ? 'was' : 'were'} ${plural(others, 'later line')}`}.`,
   'read.some-peers': (name: string) =>
     `${name}: has only some replicas of each Region; for majorities run \`SELECT * FROM information_schema.TIKV_REGION_PEERS\`.`,
-  'read.last-region': (name: string, id: number) => `${name}: ends in the middle of Region ${id}, which is skipped.`,
+  'read.last-region': (name: string, id: number) =>
+    `${name}: ends in the middle of Region ${id}, which is skipped.`,
   'read.cell': (
     name: string,
     unit: CellLocationKind,
@@ -99,8 +100,10 @@ export const inputSentences = {
     `This is true only if ${storeList(ids)} ${ids.length === 1 ? 'is' : 'are'} Up, which the pasted output does not show. Add \`pd-ctl store\`.`,
   'unproven.rows': (addresses: string) =>
     `This does not include what tiup shows for ${addresses}. Add \`pd-ctl store\`.`,
-  'unproven.members': 'This is true only if all its members are responding, which the pasted output does not show. Add `pd-ctl health`.',
-  'unproven.cells': (fields: string) => `This does not include what could not be read in ${formatNames(fields)}.`,
+  'unproven.members':
+    'This is true only if all its members are responding, which the pasted output does not show. Add `pd-ctl health`.',
+  'unproven.cells': (fields: string) =>
+    `This does not include what could not be read in ${formatNames(fields)}.`,
   'read.members': (count: number) => plural(count, 'PD member'),
   'read.invented': (count: number) => plural(count, 'generated Region'),
   'missing.labels': 'Store locations: the pasted output has no labels. Add `pd-ctl store`.',
@@ -140,7 +143,8 @@ export const inputSentences = {
   'layout.unlabelled': (labels: string) =>
     `\`location-labels\` includes labels that no store in the file has: ${labels}.`,
   'listed.stores': (count: number) => `The ${formatInteger(count)} stores in the pasted output are Up.`,
-  'listed.some': (count: number) => `The pasted output lists ${plural(count, 'Region')}, which may not be all.`,
+  'listed.some': (count: number) =>
+    `The pasted output lists ${plural(count, 'Region')}, which may not be all.`,
   'listed.regions': (count: number) =>
     `The pasted output lists ${plural(count, 'Region')} without all their replicas.`,
   'listed.sizes': (mib: number, empty: number, id: number, most: number) =>

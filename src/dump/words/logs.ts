@@ -83,7 +83,8 @@ export const logSentences = {
   'gc.stays': (ms: number) => `The safe point is stuck at ${formatUtc(ms)}.`,
   'gc.off': 'Garbage collection is disabled (`tidb_gc_enable`).',
   'gc.failed': 'A GC round failed, so no old versions are being removed.',
-  'gc.failed-why': 'Each round first resolves old locks in all Regions, so a single unavailable Region makes it fail.',
+  'gc.failed-why':
+    'Each round first resolves old locks in all Regions, so a single unavailable Region makes it fail.',
   'gc.busy': (ms: number) =>
     `A GC round is still running${ms === 0 ? '' : ` after ${formatDurationMs(ms)}`}, and the next one is waiting.`,
   'gc.round': (atMs: number, ms: number) =>
@@ -91,8 +92,7 @@ export const logSentences = {
   'gc.old': (ms: number) =>
     `That is ${formatDurationMs(ms)} ago. Unless \`tidb_gc_life_time\` is that long, look for \`blocked by a running session\` and \`requires an earlier safe point\` in TiDB’s log.`,
   'gc.feed-expired': (id: string) => `${changefeed(id)} has failed: it fell further behind than \`gc-ttl\`.`,
-  'gc.feed-lost': (id: string) =>
-    `${changefeed(id)} cannot continue: GC has passed its checkpoint.`,
+  'gc.feed-lost': (id: string) => `${changefeed(id)} cannot continue: GC has passed its checkpoint.`,
   'gc.needs': (ms: number) => `It needs all versions since ${formatUtc(ms)}.`,
   'gc.anew':
     'If the versions that it needs have been deleted, restore the downstream from a backup and recreate the changefeed from that point.',

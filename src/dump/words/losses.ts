@@ -10,7 +10,8 @@ const storesDieText = (count: number): string => (count === 1 ? 'one store goes 
 
 /** English sentences on the loss of machines and PD's members, on losses when counts are unknown, and on single Regions. */
 export const lossSentences = {
-  'all.any-machine': 'Some stores share a machine, but every Region stays available if any one machine goes down.',
+  'all.any-machine':
+    'Some stores share a machine, but every Region stays available if any one machine goes down.',
   'loss.machine': (machine: string, ids: Ids, stop: number, isAll: boolean) =>
     `The machine ${machine} has ${storeList(ids)}. If it goes down, ${isAll ? '' : 'at least '}${pluralWithVerb(stop, 'Region', 'become')} unavailable.`,
   'loss.machine-bounds': (machine: string, ids: Ids, isSure: boolean, isAll: boolean) => {

@@ -90,11 +90,13 @@ export const placementSentences = {
   'offline.own-limit': (ms: number, id: number, perMinute: number) =>
     `That takes at least ${formatDurationMs(ms)}: its own \`remove-peer\` limit is ${formatInteger(perMinute)} per minute. Raise it with \`store limit ${id} N remove-peer\`.`,
   'offline.usual-limit': 'That assumes the default limits. Paste `pd-ctl store limit` for yours.',
-  'offline.by-count': 'It takes less time if many Regions are small: a Region of up to 20 MiB counts as one fifth.',
+  'offline.by-count':
+    'It takes less time if many Regions are small: a Region of up to 20 MiB counts as one fifth.',
   'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${storeList(ids)}.`,
   'leaders.unknown': (most: number, count: number, least: number, others: number) =>
     `Leaders are uneven, perhaps because of a placement rule: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
-  'loss.unknown': 'Region counts alone do not show what becomes unavailable when stores go down. Paste `pd-ctl region`.',
+  'loss.unknown':
+    'Region counts alone do not show what becomes unavailable when stores go down. Paste `pd-ctl region`.',
   'region.counted': (ids: Ids) => `${regionList(ids)} may have too few voters.`,
   'why.other-rule': 'Another placement rule starts between the two, as for each table on TiFlash.',
   'why.rules': 'The reason depends on placement rules that are not in the pasted output.',

@@ -102,8 +102,7 @@ export const planSentences = {
   'plan.lack-label': (key: string, op: string, values: string) =>
     `A placement rule requires ${demanded(key, op, values)}; give labels to \`add\` as \`${key}=VALUE\`.`,
   'plan.no-rule': 'No placement rule allows a store with these labels.',
-  'plan.no-gain':
-    'No move would even out the scores by more than PD’s tolerance without reducing isolation.',
+  'plan.no-gain': 'No move would even out the scores by more than PD’s tolerance without reducing isolation.',
   'plan.unsettled': (ids: Ids) =>
     `There is so little free space on ${storeList(ids)} that PD balances them by free space alone. It may move far more than is counted here, and never settle.`,
   'plan.awaits': (ids: Ids) =>
@@ -160,7 +159,8 @@ export const planSentences = {
     'Each snapshot comes from its Region’s leader. PD’s sizes are before compression, so less may be sent.',
 
   'plan.zones-safe': 'Every Region survives the loss of any one zone, before, during or after the change.',
-  'plan.zones-as-today': 'The change does not make a zone outage worse, but such an outage may already affect availability.',
+  'plan.zones-as-today':
+    'The change does not make a zone outage worse, but such an outage may already affect availability.',
   'plan.zone-open': (zone: string, before: number) =>
     `If ${zone} goes down, ${pluralWithVerb(before, 'Region', 'become')} unavailable today. During and after the change, it depends on whether the replicas fit.`,
   'plan.zone': (zone: string, before: number, meanwhile: number, after: number) =>

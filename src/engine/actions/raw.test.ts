@@ -45,7 +45,7 @@ test('typed operations are answered in words', () => {
     'not found',
     'ok, version …',
     '"1", version …',
-    'not swapped: it holds "1"',
+    'not swapped: the current value is "1"',
     'swapped, version …',
     'swapped, version …',
     'ok, version …',

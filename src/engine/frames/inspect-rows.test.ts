@@ -43,7 +43,10 @@ test('a raw row says its value and its moment, a tombstone that it deletes', () 
     { key: 'a', value: 'v', ts: composeTs(7, 2) },
     { key: 'b', value: null, ts: composeTs(8, 1) },
   ];
-  expect(words(batch({ rows }))).toEqual(['rows | a | v, at 7 ms, logical 2', 'rows | b | deleted, at 8 ms, logical 1']);
+  expect(words(batch({ rows }))).toEqual([
+    'rows | a | v, at 7 ms, logical 2',
+    'rows | b | deleted, at 8 ms, logical 1',
+  ]);
 });
 
 test('a lock says the value to come and the one before, in columns where the key is a record', () => {

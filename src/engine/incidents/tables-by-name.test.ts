@@ -148,7 +148,9 @@ describe('a rename into the filter (tiflow#3607)', () => {
     expect(applied).toEqual(['DROP TABLE bank.a', 'RENAME TABLE bank.b']);
     expect(Object.keys(there)).toEqual(['bank.a']);
     const lacking = (upstream('a')['bank.a'] ?? 0) - (there['bank.a'] ?? 0);
-    expect(damage).toEqual([expect.stringContaining(`cf-1 never replicated the last change to ${lacking} rows`)]);
+    expect(damage).toEqual([
+      expect.stringContaining(`cf-1 never replicated the last change to ${lacking} rows`),
+    ]);
   });
 });
 

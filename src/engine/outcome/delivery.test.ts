@@ -21,7 +21,7 @@ test('a changefeed without captures is behind, and has the lag of the report', (
     wrong: 0,
   });
   expect(outcomeInEnglish(report.outcome)).toBe(
-    'Every write was answered, but the downstream cluster is 13.2 s behind and is missing changes to 89 keys.',
+    'Every write was acknowledged, but the downstream cluster is 13.2 s behind and is missing changes to 89 keys.',
   );
   expect(report.notJudged).toMatchObject([{ why: 'check', check: 'downstream-equality' }]);
 });
@@ -157,6 +157,6 @@ test('a target that has missed a change is not said to have all, even once its k
     expect(outcome).toMatchObject({ atRest: true, delivery: [{ lacking: 0, wrong: 0 }] });
     return outcomeInEnglish(outcome);
   };
-  expect(statementsWith([])).toContain('has every change');
-  expect(statementsWith(['R-CHECK-LEADER'])).not.toContain('has every change');
+  expect(statementsWith([])).toContain('is fully caught up');
+  expect(statementsWith(['R-CHECK-LEADER'])).not.toContain('is fully caught up');
 });

@@ -40,9 +40,7 @@ export const CHANGEFEED_ACTIONS = {
     params: {
       changefeed: param('name', 'a new ID'),
       startKey: optional(param('boundary', 'first key; the start of the key space when omitted')),
-      endKey: optional(
-        param('boundary', 'end key (exclusive); the end of the key space when omitted'),
-      ),
+      endKey: optional(param('boundary', 'end key (exclusive); the end of the key space when omitted')),
       startTs: alsoAcceptingTso(
         optional(
           pointInTimeParam(
@@ -125,10 +123,7 @@ export const CHANGEFEED_ACTIONS = {
     params: {
       changefeed: CHANGEFEED_PARAM,
       by: optional(
-        choiceParam(
-          ['regions', 'written-keys'],
-          'what to balance across the spans; regions when omitted',
-        ),
+        choiceParam(['regions', 'written-keys'], 'what to balance across the spans; regions when omitted'),
       ),
       key: optional(param('key', 'split only at this key')),
     },
@@ -148,7 +143,8 @@ export const CHANGEFEED_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   drainCapture: declareAction({
-    words: 'Move every span off a capture, as TiUP does before it stops one. SIGTERM alone does not move any spans.',
+    words:
+      'Move every span off a capture, as TiUP does before it stops one. SIGTERM alone does not move any spans.',
     params: { process: param('process', 'for example capture-a') },
     says: ({ process }) => ['do.drain-capture', process],
     example: 'drainCapture process=capture-a',

@@ -106,7 +106,10 @@ export function optional<V extends ParamValueKind, Choice extends string>(
 
 /** The parameter that marks a setting's value as that of a real cluster. */
 export const SCALE_PARAM = optional(
-  choiceParam(['real'], 'real: the value is a real cluster’s, and is converted to the run’s timeouts and size'),
+  choiceParam(
+    ['real'],
+    'real: the value is a real cluster’s, and is converted to the run’s timeouts and size',
+  ),
 );
 
 /** An action's parameters: one for each field, in the order in which they are written. */

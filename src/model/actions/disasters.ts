@@ -10,7 +10,10 @@ const BR_PARAMS = {
   endKey: optional(param('boundary', 'end key (exclusive); the end of the key space when omitted')),
   ratelimit: optional(rangeParam('number', 1, 10_000, 'rate limit, in MiB per second')),
   checksum: optional(
-    choiceParam(['yes', 'no'], 'compare the files with the cluster at the end; concurrent writes cause a mismatch'),
+    choiceParam(
+      ['yes', 'no'],
+      'compare the files with the cluster at the end; concurrent writes cause a mismatch',
+    ),
   ),
 };
 const HOUR_US = 3_600_000_000;

@@ -15,11 +15,12 @@ const SCAN_MAX = 1_000_000;
 
 const KEY_PARAM = param('typedKey', 'the user key');
 const KEYS_PARAM = param('keys', 'the user keys: a,b,c');
-const TTL_PARAM = optional(
-  param('seconds', 'the TTL, for example 10s; no expiry when omitted'),
-);
+const TTL_PARAM = optional(param('seconds', 'the TTL, for example 10s; no expiry when omitted'));
 const STORE = optional(
-  param('store', 'send to this store even if it is not the leader, and return its response; routed normally when omitted'),
+  param(
+    'store',
+    'send to this store even if it is not the leader, and return its response; routed normally when omitted',
+  ),
 );
 
 export const RAW_ACTIONS = {

@@ -19,7 +19,9 @@ export const READ_ACTIONS = {
       stalenessUs: optional(
         rangeParam('duration', 0, 3_600 * US_PER_S, 'read as of this long ago; 0: the latest data'),
       ),
-      bounded: optional(choiceParam(['yes', 'no'], 'yes: read the latest data known to be safe, within that bound')),
+      bounded: optional(
+        choiceParam(['yes', 'no'], 'yes: read the latest data known to be safe, within that bound'),
+      ),
     },
     says: ({ reader, replicaRead = null, stalenessUs, bounded }) => [
       'do.set-reads',

@@ -39,7 +39,8 @@ export const REGION_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   addPeer: declareAction({
-    words: 'Add a replica to a Region. It starts as a learner, and is promoted to voter once it has caught up.',
+    words:
+      'Add a replica to a Region. It starts as a learner, and is promoted to voter once it has caught up.',
     params: { region: REGION, store: param('store', 'the destination store') },
     says: ({ region, store }) => ['do.add-replica', region, store],
     example: 'addPeer region=3 store=4',

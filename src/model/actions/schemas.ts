@@ -13,7 +13,9 @@ export const SCHEMA_ACTIONS = {
         'a table of the database bank, such as journal; for renameTable also several, such as journal,draft',
       ),
       column: optional(param('sqlName', 'the column to add, drop or index; a new one holds integers')),
-      default: optional(rangeParam('number', 0, 1_000_000_000, 'the default value of an added column; NULL when omitted')),
+      default: optional(
+        rangeParam('number', 0, 1_000_000_000, 'the default value of an added column; NULL when omitted'),
+      ),
       to: optional(param('sqlNames', 'the new name of each renamed table, such as old,journal')),
     },
     says: ({ op, table }) => ['do.ddl', ddlVerbOf(op), table.split(',').map(qualifiedTableName).join(', ')],

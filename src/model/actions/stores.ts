@@ -13,7 +13,8 @@ const STORE = param('store', 'the store');
 
 export const STORE_ACTIONS = {
   deleteStore: declareAction({
-    words: 'Scale in a store (pd-ctl store delete). PD moves its replicas away, and then it becomes Tombstone.',
+    words:
+      'Scale in a store (pd-ctl store delete). PD moves its replicas away, and then it becomes Tombstone.',
     params: { store: STORE },
     says: ({ store }) => ['do.delete-store', store],
     example: 'deleteStore store=2',
@@ -59,7 +60,10 @@ export const STORE_ACTIONS = {
       'Change a TiKV setting online (SET CONFIG tikv). The change survives a restart, but a store that is down or paused misses it.',
     params: {
       name: choiceParam(STORE_OPTIONS, `one of ${STORE_OPTIONS.join(', ')}`),
-      value: param('text', 'a number, a time such as 200ms, or a size such as 64MiB; 0 removes a speed limit'),
+      value: param(
+        'text',
+        'a number, a time such as 200ms, or a size such as 64MiB; 0 removes a speed limit',
+      ),
       store: optional(param('store', 'the store; all upstream stores when omitted')),
       scale: SCALE_PARAM,
     },
@@ -68,7 +72,8 @@ export const STORE_ACTIONS = {
     source: 'tikv: src/config/mod.rs',
   }),
   rollingRestart: declareAction({
-    words: 'Do a rolling restart of all stores, evicting the leaders from each one first (tiup cluster reload).',
+    words:
+      'Do a rolling restart of all stores, evicting the leaders from each one first (tiup cluster reload).',
     params: {
       downUs: optional(
         rangeParam('duration', 1, 3_600_000_000, 'how long each is down; three Raft ticks when omitted'),

@@ -46,7 +46,8 @@ const describeLostTxns = (lost: number, torn: number) =>
 
 export const caveatWords: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => describeLostTxns(lost, torn),
-  'damage.unrecovered': (lost, torn, why) => `${describeLostTxns(lost, torn)}; the recovery was abandoned: ${why}`,
+  'damage.unrecovered': (lost, torn, why) =>
+    `${describeLostTxns(lost, torn)}; the recovery was abandoned: ${why}`,
   'damage.entries-forgotten': (process, entries) =>
     `${process} panics: its disk lost ${entries} log ${entries === 1 ? 'entry' : 'entries'} that it had acknowledged`,
   'damage.changes-forgotten': (changefeed, server, changes, keys) =>

@@ -39,7 +39,8 @@ const WRITE_KIND_LABELS = {
 
 export const faultWords: TranslationsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `zone ${zone} is isolated from the other zones`,
-  'fault.link-cut': (from, to, ways) => `${ways === 'one' ? 'one-way ' : ''}network partition ${ways === 'one' ? `from ${place(from)} to ${place(to)}` : `between ${place(from)} and ${place(to)}`}`,
+  'fault.link-cut': (from, to, ways) =>
+    `${ways === 'one' ? 'one-way ' : ''}network partition ${ways === 'one' ? `from ${place(from)} to ${place(to)}` : `between ${place(from)} and ${place(to)}`}`,
   'fault.link-slow': (from, to, ways, addUs) =>
     `${link(from, to, ways)} has ${formatDuration(addUs)} of extra latency`,
   'fault.link-lossy': (from, to, ways, lossPpm) =>

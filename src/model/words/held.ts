@@ -74,7 +74,8 @@ export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
     `incremental scan queued behind ${scansAhead} others for ${formatDuration(sinceUs)}`,
   'held.scan-running': (sinceUs) => `incremental scan running for ${formatDuration(sinceUs)}`,
   'held.no-timestamp': (stillUs) => `no timestamp from PD${unchanged(stillUs)}`,
-  'held.no-quorum': (stillUs) => `CheckLeader: no quorum has confirmed this store as leader${unchanged(stillUs)}`,
+  'held.no-quorum': (stillUs) =>
+    `CheckLeader: no quorum has confirmed this store as leader${unchanged(stillUs)}`,
   'held.memory-lock': (key, region, store, sinceUs) =>
     `memory lock on key "${key}" in Region ${region} on store ${store}, in flight for ${formatDuration(sinceUs)}`,
   'held.unapplied-write': (key, region, store, sinceUs) =>

@@ -138,11 +138,13 @@ export const recoveryWords: TranslationsFor<RecoverySentences> = {
   'recovery.destroyed': (regions) => `obsolete replicas of Regions ${regions} are destroyed`,
   'recovery.tiflash-destroyed': (regions) =>
     `TiFlash has the latest log of Regions ${regions}, but cannot be leader: its replicas are destroyed`,
-  'recovery.created': (ranges) => `no replicas remain for ${ranges}: empty Regions are created in their place`,
+  'recovery.created': (ranges) =>
+    `no replicas remain for ${ranges}: empty Regions are created in their place`,
   'recovery.finished': 'finished: every key has a Region with a majority again',
   'recovery.no-store': 'failed: no store is left',
   'recovery.only-tiflash': 'failed: only TiFlash stores are left, and they cannot host an empty Region',
-  'recovery.store-alive': (store) => `failed: store ${store} was declared failed, but is still sending heartbeats`,
+  'recovery.store-alive': (store) =>
+    `failed: store ${store} was declared failed, but is still sending heartbeats`,
   'recovery.no-report': (stores) => `failed: no report came from stores ${stores}`,
   'recovery.timed-out': 'failed: timed out before every key had a Region with a majority',
 };

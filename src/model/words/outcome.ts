@@ -164,9 +164,7 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'outcome.reads-stuck': (count) =>
     `${countedNoun(count, 'read')} ${verbForCount(count, 'is', 'are')} getting no response.`,
   'outcome.reads-answered': (count) =>
-    count === 0
-      ? 'No reads completed.'
-      : `${countedNoun(count, 'read')} completed.`,
+    count === 0 ? 'No reads completed.' : `${countedNoun(count, 'read')} completed.`,
   'outcome.readers-silent': (first, readers, ms) =>
     `${readers === 1 ? `Reader “${first}” has had no response for` : `${countedNoun(readers, 'reader')} have had no response for up to`} ${formatRoundedMs(ms)}.`,
   'outcome.read-gap': (reader, fromMs, ms) =>

@@ -63,7 +63,8 @@ const regions = (count: number): string => (count === 1 ? 'one Region' : `${coun
 export const pdIdleWords: TranslationsFor<PdIdleSentences> = {
   'rest.off': (name) => `${name} is disabled`,
   'rest.busy': (region) => `an operator is in progress for Region ${region}`,
-  'rest.schedule-limit': (setting, limit) => `${setting} has been reached: ${limit} operators are in progress`,
+  'rest.schedule-limit': (setting, limit) =>
+    `${setting} has been reached: ${limit} operators are in progress`,
   'rest.nothing-wrong': 'nothing needs repair',
   'rest.not-prepared': (heard, all) =>
     `PD has just started and knows the leaders of ${heard} of ${regions(all)}: it is waiting for the rest`,
@@ -122,5 +123,6 @@ export const pdIdleWords: TranslationsFor<PdIdleSentences> = {
   'rest.no-leaders-left': (store) => `store ${store} has no leaders left`,
   'rest.no-heir': (region) => `no other replica of Region ${region} can become leader`,
   'rest.no-slow-store': 'no store is slow',
-  'rest.several-slow-stores': 'more than one store is slow: PD evicts leaders only when a single store is slow',
+  'rest.several-slow-stores':
+    'more than one store is slow: PD evicts leaders only when a single store is slow',
 };

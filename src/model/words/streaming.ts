@@ -116,8 +116,7 @@ export const streamWords: TranslationsFor<StreamSentences> = {
   'sql.no-view': (view, all) => `there is no view ${view}; there are ${all}`,
   'sql.no-column': (column, all) => `there is no column ${column}; there are ${all}`,
   'sql.no-node': (node, nodes) => `there is no compute node ${node}; expected 1 to ${nodes}`,
-  'sql.ambiguous': (column) =>
-    `both sides of the join have a column ${column}; qualify it with an alias`,
+  'sql.ambiguous': (column) => `both sides of the join have a column ${column}; qualify it with an alias`,
   'sql.column-twice': (column) => `two columns are named ${column}; rename one with AS`,
   'sql.type': (column, type, expected) => `column ${column} is ${type}, expected ${expected}`,
   'sql.not-grouped': (column) => `column ${column} must appear in GROUP BY or in an aggregate`,
@@ -142,7 +141,8 @@ export const streamWords: TranslationsFor<StreamSentences> = {
   'sql.jobs': (jobs) => jobs.join('; ') || 'no view is being created',
   'sql.rows': (rows, why) => `${rows} ${rows === 1 ? 'row' : 'rows'} at ${why}`,
   'read.global-min': (epoch, view) => `epoch ${epoch}: the epoch of ${view}, the oldest of all views`,
-  'read.created-min': (epoch, view) => `epoch ${epoch}: the epoch of ${view}, the oldest of all finished views`,
+  'read.created-min': (epoch, view) =>
+    `epoch ${epoch}: the epoch of ${view}, the oldest of all finished views`,
   'read.involved-min': (epoch, each) =>
     listsOneView(each)
       ? `epoch ${epoch}: the latest that the view has`
@@ -176,7 +176,8 @@ export const streamWords: TranslationsFor<StreamSentences> = {
   'late.truncated': (view, upstream) =>
     `the log of ${upstream} was truncated: drop ${view} and create it again`,
   'late.snapshot': (view, done, total) => `${view} has read ${done} of ${total} rows of its snapshot`,
-  'late.topic': (view, rows) => `${view} is reading the topic from its beginning, with ${rows} fetched rows left to process`,
+  'late.topic': (view, rows) =>
+    `${view} is reading the topic from its beginning, with ${rows} fetched rows left to process`,
   'late.log': (view, epochs) =>
     `${view} is reading the log, ${epochs} ${epochs === 1 ? 'epoch' : 'epochs'} behind`,
   'late.never': (view, epochs, workUs) =>

@@ -42,14 +42,14 @@ export const recoveryToolWords: TranslationsFor<RecoveryToolSentences> = {
   'tool.drill-ddl': (ts) =>
     `the log has a schema change at ${formatTs(ts)}, and after it the changefeed could not write its older rows: let the checkpoint pass it before a drill`,
   'tool.sql-error': (error) => `the database returned error ${error}`,
-  'tool.no-redo-log': (storage) =>
-    `ErrRedoMetaFileNotFound: there is no redo log meta file in ${storage}`,
+  'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound: there is no redo log meta file in ${storage}`,
   'tool.no-store': 'the object store is not responding',
   'tool.store-error': (error) => `the object store returned ${error}`,
   'tool.no-database': (server) => `${server} is not responding`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError: Error 1062: Duplicate entry ${key}`,
   'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: choose another folder`,
-  'tool.backup-locked': (storage) => `backup lock file and sst file exist in ${storage}: choose another folder`,
+  'tool.backup-locked': (storage) =>
+    `backup lock file and sst file exist in ${storage}: choose another folder`,
   'tool.no-backupmeta': (storage) => `load backupmeta failed: there is no finished backup in ${storage}`,
   'tool.not-backed-up': 'the backup does not cover the range to be restored',
   'tool.flush': (reason) => `fail to flush causal ts: ${reason}`,

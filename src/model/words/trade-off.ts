@@ -28,7 +28,8 @@ export const tradeOffRemarkWords = {
     `The simulated sink ignores ${names}, so these runs say nothing about the real effect.`,
   throttled: (opsPerS: string): string =>
     `targetOpsPerS throttles all threads together to ${opsPerS} operations per second; 0 removes the limit.`,
-  rpoMoment: (): string => 'RPO depends on the timing of the disaster; the median data at risk is a fairer comparison.',
+  rpoMoment: (): string =>
+    'RPO depends on the timing of the disaster; the median data at risk is a fairer comparison.',
   shortSyncpoints: (): string =>
     'Real TiCDC rejects a syncpoint interval under 30 s, and its default is 10 min.',
   shortSession: (): string => 'Real TiCDC replaces a lease under 5 s with its default of 10 s.',

@@ -54,13 +54,15 @@ export const triesWordsEn = {
   best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
   tie: (names: readonly string[], ms: number) =>
     `${listed(names)} are about equally fast. With the first, ${usualAfter(ms)}.`,
-  waitingKeepsUp: (ms: number) => `For writes and lag, no mitigation beats waiting: ${usualAfter(ms)} without intervention.`,
+  waitingKeepsUp: (ms: number) =>
+    `For writes and lag, no mitigation beats waiting: ${usualAfter(ms)} without intervention.`,
   noWait: 'No writes or changefeeds are blocked.',
   remains: (parts: readonly string[]) => `However, ${listed(parts)}.`,
   speedsUp: (name: string) => `${name} is best, because it reduces this impact.`,
   wholeWith: (name: string, ms: number) =>
     `With ${name}, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
-  wholeAlone: (ms: number) => `Without intervention, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
+  wholeAlone: (ms: number) =>
+    `Without intervention, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
   staysShort: (ms: number) =>
     `Without intervention, Regions are still under-replicated after ${formatRoundedMs(ms)}.`,
   staysOffline: (stores: readonly number[]) =>
@@ -91,7 +93,9 @@ export const triesWordsEn = {
   searched: ({ weaker, inVain, untried }: SearchCounts) => [
     ...(weaker > 0 ? [`${countWithNoun(weaker, 'other mitigation')} would help less.`] : []),
     ...(inVain > 0 ? [`${countWithNoun(inVain, 'other mitigation')} had no effect.`] : []),
-    ...(untried > 0 ? [`${untried} less likely ${untried === 1 ? 'mitigation was' : 'mitigations were'} not tested.`] : []),
+    ...(untried > 0
+      ? [`${untried} less likely ${untried === 1 ? 'mitigation was' : 'mitigations were'} not tested.`]
+      : []),
   ],
   barred: {
     'last-resort': (_system: string) => 'a last resort',

@@ -34,8 +34,7 @@ export const workloadWords: TranslationsFor<WorkloadSentences> = {
     `${threads} threads insert, update and delete among ${rows} rows of ${tables}`,
   'workload.reads': (threads, keys, accounts) =>
     `${threads} threads read ${keys} of ${accounts} accounts at a time`,
-  'workload.ranges': (threads, ranges) =>
-    `${threads} threads put and get in weighted key ranges: ${ranges}`,
+  'workload.ranges': (threads, ranges) => `${threads} threads put and get in weighted key ranges: ${ranges}`,
   'workload.locks': (threads, locks) =>
     `${threads} threads acquire and release ${locks} ${locks === 1 ? 'lock' : 'locks'} by compare-and-swap`,
   'workload.ycsb': (mix, threads, records, opsPerS) =>

@@ -18,7 +18,8 @@ export function parseTry(text: string, at: SimTime): Result<Try> {
     if (!timed.ok) return refuse(timed.error);
     const command =
       'action' in timed.value ? { at: timed.value.at, ...timed.value.action } : { at, ...timed.value };
-    if (command.at < at) return refuse(`expected no command before the mitigations start at ${formatSeconds(at)}`);
+    if (command.at < at)
+      return refuse(`expected no command before the mitigations start at ${formatSeconds(at)}`);
     commands.push(command);
   }
   return ok({ name: '', commands: sortCommands(commands) });

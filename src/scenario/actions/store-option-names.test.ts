@@ -6,10 +6,7 @@ test.each([
     'raftstore.raft-base-tick-interval',
     'TiKV cannot change raftstore.raft-base-tick-interval online; set config.raft.tickUs for the whole run',
   ],
-  [
-    'region-split-size',
-    'TiKV can change coprocessor.region-split-size online, but that is not simulated',
-  ],
+  ['region-split-size', 'TiKV can change coprocessor.region-split-size online, but that is not simulated'],
   ['store-limit', 'store-limit is a PD setting; use pdConfig'],
   ['min-ts-interval', '(did you mean cdc.min-ts-interval?)'],
   ['cdc.min-ts-intervall', '(did you mean cdc.min-ts-interval?)'],

@@ -17,7 +17,9 @@ export function filterWarnings(
   const remarksOn = (whose: string, rules: readonly string[] | undefined): readonly string[] => {
     if (rules === undefined) return [];
     if (choosesNone(rules))
-      return [`${whose}: ${rules.join(',')} does not match any table; tables that match no rule are not replicated`];
+      return [
+        `${whose}: ${rules.join(',')} does not match any table; tables that match no rule are not replicated`,
+      ];
     return rules
       .filter((rule) => choosesNone([rule.trim().replace(/^!/, '')]))
       .map((rule) => `${whose}: the rule ${rule} does not match any table`);

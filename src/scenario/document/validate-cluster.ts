@@ -175,7 +175,11 @@ function validateTables({ cluster: { tables, changefeeds }, workload }: Scenario
   const bdrFeedIndex = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
   return bdrFeedIndex < 0
     ? null
-    : expectedError(['cluster', 'changefeeds', bdrFeedIndex, 'bdrMode'], 'none together with cluster.tables', true);
+    : expectedError(
+        ['cluster', 'changefeeds', bdrFeedIndex, 'bdrMode'],
+        'none together with cluster.tables',
+        true,
+      );
 }
 
 function validateChangefeeds(scenario: ScenarioDoc): string | null {

@@ -18,7 +18,8 @@ export function validatePlacement(cluster: ClusterSpec): string | null {
   const { rules, groups = [] } = placement;
   if (leaderZone !== undefined) {
     const path = ['cluster', 'leaderAz'];
-    if (rules !== undefined) return expectedError(path, 'none together with cluster.placement.rules', leaderZone);
+    if (rules !== undefined)
+      return expectedError(path, 'none together with cluster.placement.rules', leaderZone);
     if (
       !stores.some(
         (each) => each.az === leaderZone && each.learners !== true && meetsConstraints(withZoneLabel(each)),

@@ -133,11 +133,7 @@ function validateRun(scenario: ScenarioDoc): string | null {
   }
   const duplicateBeat = firstDuplicate(scenario.beats.map((beat) => beat.id));
   if (duplicateBeat >= 0)
-    return expectedError(
-      ['beats', duplicateBeat, 'id'],
-      'a unique ID',
-      scenario.beats[duplicateBeat]?.id,
-    );
+    return expectedError(['beats', duplicateBeat, 'id'], 'a unique ID', scenario.beats[duplicateBeat]?.id);
   for (const [i, beat] of scenario.beats.entries()) {
     const action = beat.tryNext === undefined ? null : parseAction(beat.tryNext);
     if (action !== null && !action.ok) return `${pathText(['beats', i, 'tryNext'])}: ${action.error}`;

@@ -194,7 +194,8 @@ const PUBLISHED_ROWS = {
     published: '16 s and 59 s until both other nodes write; the node’s roles are unknown',
     figure: 'outage',
     range: [16, 59],
-    differs: 'Milder here, because a partition is detected after 3 s, as in release 8.5. The measurements are of 1.0.',
+    differs:
+      'Milder here, because a partition is detected after 3 s, as in release 8.5. The measurements are of 1.0.',
     setup: OLD_PD_LEASE_SETUP,
     faults: ['fault id=f fault=partition-az az=az-1'],
     seconds: 60,

@@ -13,9 +13,9 @@ export const pdLogLines: LogLinesFor<PdEvent['kind']> = {
   'pd.operator-cancelled': ({ region, pd, words, reason }) =>
     `Region ${region}: ${pd} cancels the operator: ${words} (${reason})`,
   'pd.store-state': ({ pd, store, state }) => {
-    if (state === 'Tombstone') return `${pd} has emptied store ${store}: it is ${state} and permanently removed`;
-    if (state === 'Offline')
-      return `${pd} starts removing store ${store}: it is ${state} until it is empty`;
+    if (state === 'Tombstone')
+      return `${pd} has emptied store ${store}: it is ${state} and permanently removed`;
+    if (state === 'Offline') return `${pd} starts removing store ${store}: it is ${state} until it is empty`;
     return `${pd} cancels the removal of store ${store}`;
   },
   'pd.unsafe-recovery': ({ pd, words }) => `${pd}, unsafe recovery: ${words}`,
@@ -27,7 +27,8 @@ export const pdLogLines: LogLinesFor<PdEvent['kind']> = {
   'pd.gc-safe-point': ({ pd, ts }) => `${pd} advances the GC safe point to ${formatTs(ts)}`,
   'gc.collected': ({ store, versions, safePoint }) =>
     `Store ${store} garbage collects ${versions === 1 ? 'one old version' : `${versions} old versions`}; the safe point is ${formatTs(safePoint)}`,
-  'gc.rows-collected': ({ store, keys }) => `Store ${store} garbage collects old values of ${keys.join(', ')}`,
+  'gc.rows-collected': ({ store, keys }) =>
+    `Store ${store} garbage collects old values of ${keys.join(', ')}`,
   'ts.flushed': ({ store, ts }) =>
     `Store ${store} flushes its TSO cache; new timestamps start at ${formatTs(ts)}`,
   'ts.flush-failed': ({ store, reason }) => `Store ${store} fails to flush its TSO cache: ${reason}`,

@@ -14,8 +14,7 @@ export type LivenessViolations = {
 };
 
 export const livenessViolations: TranslationsFor<LivenessViolations> = {
-  'not-drained.unhealed': (what) =>
-    `the run does not quiesce, and ${what} was never healed or resumed`,
+  'not-drained.unhealed': (what) => `the run does not quiesce, and ${what} was never healed or resumed`,
   'not-drained.region': (region) => `all faults were healed, but Region ${region} is unavailable`,
   'not-drained.delivery': (changefeed) => `all faults were healed, but ${changefeed} does not catch up`,
   'not-drained.recovery': 'all faults were healed, but the recovery does not finish',

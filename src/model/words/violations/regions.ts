@@ -99,7 +99,8 @@ export const regionViolations: TranslationsFor<RegionViolations & EpochRules> = 
   'epoch.change-of-peers': 'a membership change increases the confVer by the number of peers it touches',
   'epoch.prepare-merge': 'PrepareMerge increases both by one',
   'epoch.rollback': 'a rollback increases the version by one',
-  'epoch.commit-merge': (version) => `CommitMerge makes the version ${version}, one above the higher of the two`,
+  'epoch.commit-merge': (version) =>
+    `CommitMerge makes the version ${version}, one above the higher of the two`,
   'epoch.restart': 'a restart does not change the epoch',
   'epoch.never-falls': 'an epoch never decreases',
   'epoch.same-everywhere': (other) => `another store had ${other} after the same entry`,
