@@ -50,7 +50,7 @@ freshTest(
     await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
     await expect(page.locator('.hunt-picture :is(.receipt, .subject-frame > *)').first()).toBeVisible();
     await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
-    const future = button(page, /^From 0\.000 s, \d+ of 12 continuations fail/);
+    const future = button(page, /^From 0\.000 s, \d+ of 12 futures fail/);
     await expect(future).toBeVisible(LONG);
     await page.keyboard.press('Escape');
     await expect(screen(page)).toHaveAttribute('data-phase', 'done');
@@ -157,7 +157,7 @@ freshTest(
         .allTextContents();
       const reached = COVERAGE_POINT_IDS.length - missed.length;
       await expect(marks).toContainText(
-        `${judged} of ${count} runs checked to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached`,
+        `${judged} of ${count} runs judged to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached`,
       );
       await expect(marks.locator('[data-reached]')).toHaveCount(reached);
       return { count, missed };

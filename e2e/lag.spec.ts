@@ -27,7 +27,7 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
 
   expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
   await seek(page, '4.5s');
-  await expect(blame).toContainText('waits for a lease to expire: pd-1 is isolated in zone 1.');
+  await expect(blame).toContainText('is waiting for a lease to expire: pd-1 is isolated in zone 1.');
   expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
   await blame.getByRole('button', { name: /^pd-1 / }).click();
   await expect(page.locator('.stage [data-ref="process:pd-1"][aria-pressed=true]')).toHaveCount(1);
@@ -42,7 +42,9 @@ test('the chain reaches into the store, and a slow link is shown and not blamed'
   await askWhy(page);
   expect(await act(page, 'fault id=slow fault=slow-link from=az:az-1 to=az:az-3')).toBe('');
   await seek(page, '7.5s');
-  await expect(blame).toContainText('waits for a fault to be healed: the apply worker on store 2 is stalled');
+  await expect(blame).toContainText(
+    'is waiting for a fault to be healed: the apply worker on store 2 is stalled',
+  );
   await expect(blame.getByRole('button', { name: /^the lock of/ })).toBeVisible();
   await expect(blame.getByRole('button', { name: /^the story’s action at 5/ })).toBeVisible();
   const servers = await openTool(page, 'Servers');

@@ -85,7 +85,7 @@ describe('run', () => {
   test('prints a laid-out report for people, with a dash where there is no data', async () => {
     const { out } = await cli(['run', 'first-light', '--until', '2s']);
     expect(out).toMatch(/^fingerprint {2}0123456789abcdef$/m);
-    expect(out).toMatch(/^events {7}1 234 567$/m);
+    expect(out).toMatch(/^events {7}1,234,567$/m);
     expect(out).toMatch(/^write {2,}4 {2,}1\.50 ms {2,}2\.00 ms {2,}3\.00 ms {2,}250 ms$/m);
     expect(out).toMatch(/^cdc {2,}— {2,}— /m);
     expect(out).toMatch(/2\.0 MiB between zones/);
@@ -159,7 +159,7 @@ describe('run', () => {
   test('lets it be read on a port that is free', async () => {
     const { err, code } = await cli(['run', 'first-light', '--until', '3s', '--serve-metrics', '0']);
     expect([err, code]).toEqual([
-      'metrics: http://127.0.0.1:0/metrics, as long as the run goes on; scrape with honor_labels: true\n',
+      'metrics: http://127.0.0.1:0/metrics, until the run ends; scrape with honor_labels: true\n',
       0,
     ]);
     expect((await cli(['run', 'first-light', '--serve-metrics', '1'])).err).toContain('port 1 is taken');
@@ -499,7 +499,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     [['inspect', 'no.json'], 'no.json: there is no such file'],
     [['inspect', 'broken.json', '--document'], 'broken.json: truncated or corrupted at line 1'],
     [['run'], 'run: an argument is missing; usage: run <scenario>'],
-    [['run', 'first-light', 'extra'], 'run: too much: "extra"; usage: run <scenario>'],
+    [['run', 'first-light', 'extra'], 'run: unexpected argument "extra"; usage: run <scenario>'],
     [['run', 'first-lite'], 'no scenario, file or link "first-lite" (did you mean first-light?)'],
     [['run', 'nowhere.json'], 'nowhere.json: there is no such file'],
     [['run', 'broken.json'], 'broken.json: not valid JSON: '],

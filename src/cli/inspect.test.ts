@@ -27,7 +27,7 @@ test('prints every sentence of the page, as text and as JSON, and no sink addres
 
 test('takes a price and a zone label', async () => {
   expect((await inspect('dump', '--json', '--price', '0.1')).out).toContain('$1,313 in 30 days');
-  expect((await inspect('dump', '--zone-label', 'Host')).out).toContain('If machine-3 dies');
+  expect((await inspect('dump', '--zone-label', 'Host')).out).toContain('If machine-3 goes down');
 });
 
 test('a document has real names only when they are asked for', async () => {
@@ -77,7 +77,7 @@ test.each([undefined, '1970-01-01T00:00:00Z'])(
 test('reads the short changefeed query of releases up to 6.1', async () => {
   const query =
     '{"state": "error", "tso": 432537600000000001, "checkpoint": "2022-04-15 05:20:00.000", "error": null}';
-  expect((await cli(['inspect', 'query'], { files: { query } })).out).toContain('in the state `error`');
+  expect((await cli(['inspect', 'query'], { files: { query } })).out).toContain('in state `error`');
 });
 
 const MIB = 1_048_576;

@@ -23,20 +23,20 @@ describe('run', () => {
         'safety    28 checks judged this run, and held',
         'service   135 writes: 131 acknowledged, 0 failed, 4 still waiting (the oldest 9.9 s)',
         '          no service for 9.9 s of 15 s, from az-1: Region 2 since 5.081 s, Region 5 since 5.560 s',
-        'delivery  cf-1 following, 1.2 s behind, lacks nothing',
+        'delivery  cf-1 following, 1.2 s behind, nothing missing',
         'waiting   Writes to Regions 2 and 5 are waiting for a fault to be healed: there is a network partition between client-1 and store-2.',
         '            ← a request to Region 2 ← there is a network partition between client-1 and store-2 (since 5.0 s)',
-        'degraded: no invariant was violated, but 4 writes still wait',
+        'degraded: no invariant was violated, but 4 writes are still waiting',
       ].join('\n'),
     ]);
   });
 
   test.each([
-    [BARE, 0, 'ok: 28 checks passed, every write was acknowledged, cf-1 follows'],
+    [BARE, 0, 'ok: 28 checks passed, every write was acknowledged, cf-1 is keeping up'],
     [
       [...BARE, '--do', CUT],
       1,
-      'degraded: no invariant was violated, but 3 writes still wait, and 1 thread is stuck',
+      'degraded: no invariant was violated, but 3 writes are still waiting, and 1 thread is stuck',
     ],
     [['rawkv-case-1', '--until', '1s'], 1, 'not checked: the run did not quiesce before it ended'],
   ])('--strict %j exits with %i', async (words, code, last) => {
@@ -49,7 +49,7 @@ describe('run', () => {
       [],
       'ok: 17 checks passed, every write was acknowledged, but reader “nearest” got no response for 6.1 s',
     ],
-    [['--until', '9s'], 'but 2 reads still wait, and reader “nearest” has had no response for 3.0 s'],
+    [['--until', '9s'], 'but 2 reads are still waiting, and reader “nearest” has had no response for 3.0 s'],
     [['--until', '300ms'], 'no read has completed'],
   ])('ends with the longest gap of its readers: %j', async (flags, words) => {
     expect(lastLines((await real('run', 'reads-zone-cut', ...flags)).out)).toContain(words);
@@ -125,7 +125,7 @@ describe('sweep', () => {
     const { code, out } = await real('sweep', 'dr-undo', '--seeds', '0..7', '--do', 'at=3.1s disaster');
     expect([code, lastLines(out)]).toEqual([
       0,
-      '8 seeds: 5 judged, 0 failures, 8 with damage; 3 not checked (the recovery gave up)',
+      '8 seeds: 5 checked, 0 failures, 8 with damage; 3 not checked (the recovery was abandoned)',
     ]);
   });
 

@@ -173,7 +173,7 @@ test('damage that the user chose is a warning in run and sweep, and no failure',
   const { code, out } = await run(many);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^seed 1: warning: damage from .*\ntimers: fast.*\n1 of the seeds ended degraded\n1 seed, 0 failures, 1 with damage\n$/,
+    /^seed 1: warning: damage from .*\ntimeouts: shortened.*\n1 of the seeds ended degraded\n1 seed, 0 failures, 1 with damage\n$/,
   );
   const json: unknown = JSON.parse((await run([...many, '--json'])).out);
   expect(json).toMatchObject({ ok: true, damage: [{ seed: 1, cause: skip, unit: 'keys' }], notJudged: [] });

@@ -31,7 +31,7 @@ test.each([
 ])('url refuses %s %s, and does not repeat the secret', async (flag, value) => {
   const { code, out, err } = await cli(['url', 'first-light', flag, value]);
   expect([code, out]).toEqual([2, '']);
-  expect(err).toContain('since links are shared');
+  expect(err).toContain('because links can be shared');
   expect(err).not.toContain('hunter2');
 });
 

@@ -26,10 +26,10 @@ test('on production timers a dead store holds writes up for more than ten second
 
 test('run and compare name the timers', async () => {
   const run = await real('run', 'late-feed', '--until', '1s');
-  expect(run.out).toMatch(/^timers +fast and 1 change$/m);
+  expect(run.out).toMatch(/^timeouts +shortened, with 1 change$/m);
   const sides = ['--a', '', '--b', '--set config.raft.tickUs=2s'];
   const compared = await real('compare', 'a-store-dies', ...PRODUCTION, '--until', '1s', ...sides);
-  expect(compared.out).toContain('seed 4, timers: production in a, production and 1 change in b\n');
+  expect(compared.out).toContain('seed 4, timeouts: production in a, production, with 1 change in b\n');
 });
 
 test('a sweep names the timers of its moments', async () => {
@@ -38,7 +38,9 @@ test('a sweep names the timers of its moments', async () => {
     (await real(...sweep, ...PRODUCTION, '--until', '1s', '--json')).out,
   ) as SweepReport;
   expect(report.timers).toEqual({ name: 'production', changes: 2 });
-  expect((await real(...sweep, '--off', 'R-FLUSH-LEADER')).out).toContain('timers: fast and 2 changes\n');
+  expect((await real(...sweep, '--off', 'R-FLUSH-LEADER')).out).toContain(
+    'timeouts: shortened, with 2 changes\n',
+  );
 });
 
 test('the times of other flags are taken as given, and the stretched script is still the story’s', async () => {

@@ -86,7 +86,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
       lastEvent: '80ms',
       resolvedTs: tsoSecondsAgo(90),
     }),
-    'Region 52 is 1 min 30 s old. It is blocking table 108. Events arrive',
+    'Region 52 is 1 min 30 s old. It is blocking table 108. Events are still arriving',
   ],
   [
     'a dead subscription',
@@ -156,7 +156,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'no balancer',
     pdCtlOutput('scheduler show', ['balance-region-scheduler']),
-    'balance-leader-scheduler does not run',
+    'balance-leader-scheduler is not running',
   ],
   [
     'a full and a slow store',
@@ -212,16 +212,16 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'one hot Region',
     pdCtlOutput('hot read', { as_leader: { 1: heat(1_000, 900), 2: heat(10) } }),
-    'Region 50 alone accounts for 90 % of the reads',
+    'Region 50 alone accounts for 90% of the reads',
   ],
   [
     'several hot Regions',
     pdCtlOutput('hot write', { as_leader: { 1: heat(900, 300, 300), 2: heat(100) } }),
-    'Store 1 handles 90 % of the writes',
+    'Store 1 handles 90% of the writes',
   ],
   ['a mistyped label', STORES.replace('"zone"', '"zone."'), 'The zone of store 1: the label zone is missing'],
   ['an error', 'Failed to get store: connection refused', 'did not reach its server'],
-  ['prose', 'why is it slow?', 'nothing recognised'],
+  ['prose', 'why is it slow?', 'nothing recognized'],
 ];
 
 // Real operators' outputs are not part of the project. This map holds only model-labelled phrases that the answer to each output must

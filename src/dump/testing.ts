@@ -135,7 +135,7 @@ export const TROUBLESHOOTING_TEST_CASES: readonly (readonly [
   [
     'why empty Regions stay',
     examplePdCtlOutput(),
-    'It lies in another table, and enable-cross-table-merge is off.',
+    'It is in another table, and enable-cross-table-merge is disabled.',
   ],
   [
     'why leaders are uneven',
@@ -151,7 +151,7 @@ export const TROUBLESHOOTING_TEST_CASES: readonly (readonly [
   [
     'what stops when a zone dies',
     pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER),
-    'If north dies, 1 Region stops and 3 leaders move.',
+    'If north goes down, 1 Region becomes unavailable and 3 leaders move.',
   ],
   [
     'what crosses zones',
@@ -179,6 +179,6 @@ export const TROUBLESHOOTING_TEST_CASES: readonly (readonly [
   [
     'which actor is blocking the barrier',
     AWAIT_TREE,
-    'Actor 8 is blocking the barrier: its epoch has been open for 42.5 s, and it waits in HashAgg 80000000A.',
+    'Actor 8 is blocking the barrier: its epoch has been open for 42.5 s, and it is waiting in HashAgg 80000000A.',
   ],
 ];

@@ -30,7 +30,7 @@ test.each([0, 2])('a PD that knows %i of 10 leaders may have restarted', (report
     expect(findingsText(...texts)).toMatch(/PD may have restarted.*too few of the leaders/);
   }
   expect(findingsText(...both)).toContain(
-    'If z2 dies, no Region stops. The number of leaders that would move is unknown.',
+    'If z2 goes down, no Region becomes unavailable. The number of leaders that would move is unknown.',
   );
   expect(planClusterChange(clusterFromTexts(...both), 'restart')).toEqual({
     ok: false,

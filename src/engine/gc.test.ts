@@ -32,7 +32,7 @@ function run(
   built.value.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed')
       changefeeds.push(
-        `${event.changefeed} ${event.state}: ${formatStatement(event.reason, english).replaceAll(/[\d. ]+ms · \d+/g, ' TS')}`,
+        `${event.changefeed} ${event.state}: ${formatStatement(event.reason, english).replaceAll(/[\d, ]+ms, logical \d+/g, ' TS')}`,
       );
     else if (event.kind === 'gc.collected' && event.cluster === 'upstream')
       versionsCollected += event.versions;

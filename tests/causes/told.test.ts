@@ -59,7 +59,7 @@ test('the death of PD’s leader is told with what it holds back', () => {
 test('a cut link is not said to have spans', () => {
   const cuts = [1, 2, 3].map((n) => `3s fault id=f${n} fault=cut-link from=capture-b to=pd-${n}`);
   expect(momentOf(FIRST, 4, ...cuts.toReversed()).tell().plain).toMatch(
-    /\. Changefeed cf-1 waits for a lease to expire\.$/,
+    /\. Changefeed cf-1 is waiting for a lease to expire\.$/,
   );
 });
 

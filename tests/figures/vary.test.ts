@@ -123,15 +123,15 @@ test('a formula stays text in CSV', async () => {
 });
 
 test.each([
-  ['one-write', 'one-write has no dial'],
-  ['ycsb-a --timers production', 'no dial with different timeouts'],
+  ['one-write', 'one-write has no preset trade-off'],
+  ['ycsb-a --timers production', 'no preset trade-off with different timeouts'],
   ['ycsb-a --over workload.thread=1,2', 'did you mean'],
   ['ycsb-a --over workload.threads=1,many', 'workload.threads=many'],
   ['ycsb-a --over workload.threads=1', 'expected 2 to 12 values, got 1'],
   ['ycsb-a --over seed=1,2,3,4,5,6,7,8,9,10,11,12,13', 'got 13'],
   ['ycsb-a --over config.ticdc.sessionTtlUs=1s,1000ms', '1000ms is the same as 1s'],
   ['ycsb-a --over workload.threads=1,2 --over seed=1,2,3', '--over seed: expected 2 values'],
-  ['ycsb-a --figures worstLag,rpoMs', 'no figure "worstLag"'],
+  ['ycsb-a --figures worstLag,rpoMs', 'no metric "worstLag"'],
   ["ycsb-a --against '--off R-NONE'", '--against: --off R-NONE'],
   ['ycsb-a --over cdc.min-ts-interval=1s,2s', 'did you mean config.cdc.minTsIntervalUs?'],
   ['ycsb-a --set seed=2 --set cdc.min-ts-interval=1s', 'did you mean config.cdc.minTsIntervalUs?'],

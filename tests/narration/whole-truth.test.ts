@@ -164,7 +164,7 @@ test('a link from a process to itself is refused, and a share of lost messages i
       'store-1',
     ]);
   expect(engine.impossible(actionOf('fault id=f fault=cut-link from=az:az-1 to=az:az-1'))).toBeNull();
-  expect(tell(['fault.link-lossy', 'store-1', 'store-2', 'both', 5_000])).toContain('0.5 %');
+  expect(tell(['fault.link-lossy', 'store-1', 'store-2', 'both', 5_000])).toContain('0.5%');
 });
 
 test('a rule counts as switched off also if only its story had it on', () => {

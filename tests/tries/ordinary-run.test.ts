@@ -53,7 +53,7 @@ test('a run that the memory budget stops claims nothing about the time that it d
     1,
     expect.stringContaining('The memory budget stopped “Do nothing” before the end.'),
   ]);
-  expect(out).not.toMatch(/amiss|still there|not yet/);
+  expect(out).not.toMatch(/is healthy|not recovered/);
 });
 
 test('an impossible --do is refused as by run', async () => {
@@ -123,7 +123,7 @@ test('an unsafe recovery has a price, and an outage from the first second on is 
   expect(named('removeFailedStores').prices).toEqual(
     expect.arrayContaining([2, 3].map((store) => ({ is: 'given-up', store }))),
   );
-  expect(verdict).not.toContain('no price');
+  expect(verdict).not.toContain('no side effects');
 });
 
 test('trouble that is built into the document is no all-clear, and is blamed on the capture that has the work', async () => {

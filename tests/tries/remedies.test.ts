@@ -78,7 +78,7 @@ test('where only a repair helps, the verdict names it, also behind a failure tha
   const { verdict, tries } = await helpFor(changedScenario({ ...scenario, commands: [] }, script), 4_000_000);
   expect(tries.map(({ name }) => name)).toContain('restart process=capture-a; restart process=capture-b');
   expect(verdict).toMatch(
-    /^No mitigation achieves a full recovery.* waits for a fault to be healed: the disk on kafka-1 is stalled\.$/,
+    /^No mitigation achieves a full recovery.* is waiting for a fault to be healed: the disk on kafka-1 is stalled\.$/,
   );
 });
 

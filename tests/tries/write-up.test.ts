@@ -49,7 +49,7 @@ test.each(Array.from({ length: drawsOf(2) }, (_, i) => i + 1))(
         ? row(14_000 - faultMs, 'The simulation ends before the cluster recovers.')
         : row(untouched.recoveredAfterMs, 'The cluster has recovered.'),
       row('Write latency', must(writes.slowestMs, 'a write')),
-      row('Lag of cf-1', must(untouched.worstLagMs, 'a lag')),
+      row('Checkpoint lag of cf-1', must(untouched.worstLagMs, 'a lag')),
       `Each mitigation is applied ${formatRoundedMs(waitMs)} after the fault.`,
       gaps.length === 0 ? 'All keys remain available' : `no service for ${formatRoundedMs(withoutServiceMs)}`,
       ...(gaps.length === 0
@@ -92,7 +92,7 @@ test('the write-up of a run without writes does not vouch for them', async () =>
   const idle = ['a-store-dies', '--set', 'commands=[]', '--set', 'workload=[]'];
   const text = await printed('tries', ...idle, ...fault, '--write-up', 'markdown');
   expect(text).toContain('No client writes in this run');
-  expect(text).not.toContain('no write fails');
+  expect(text).not.toContain('no writes fail');
 });
 
 test('a name stays text in both formats', async () => {

@@ -293,7 +293,7 @@ describe('resolved timestamps move on', () => {
       reason: ['gone.merged', 2],
     });
     expect(runCheck(resolvedTsProgressCheck, gone.wait(6_000).resolved(1, 100, [2, 12])).words[0]).toContain(
-      'was never told',
+      'was never notified',
     );
   });
 

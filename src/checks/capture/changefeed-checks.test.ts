@@ -115,7 +115,7 @@ describe('checkpoint soundness', () => {
   it('asks a late changefeed for the newest version of what was there before', () => {
     const late = () => new TraceBuilder().write('a', 10).write('a', 20).write('b', 30).subscribed(1, 1, 11);
     expect(runCheck(checkpointSoundnessCheck, late().mirrored('a', 5, 20).checkpoint(25)).words).toEqual([]);
-    expect(runCheck(checkpointSoundnessCheck, late().checkpoint(25)).words[0]).toContain('lacks key a');
+    expect(runCheck(checkpointSoundnessCheck, late().checkpoint(25)).words[0]).toContain('is missing key a');
   });
 
   it('takes the first checkpoint of a changefeed that has not subscribed for its start', () => {

@@ -57,8 +57,8 @@ describe('a scan', () => {
 
   it.each([
     ['omitted key b, which existed throughout the scan', three().scan().found('a=1 c=3')],
-    ['left out key c', three().scan().found('a=1 b=2')],
-    ['left out key c', three().scan({ limit: 2, reverse: true }).found('b=2 a=1')],
+    ['omitted key c', three().scan().found('a=1 b=2')],
+    ['omitted key c', three().scan({ limit: 2, reverse: true }).found('b=2 a=1')],
     [
       'returned key b with a value that it never had during',
       three().put(4, 'b', '9', 80).scan().found('a=1 b=2 c=3'),
@@ -71,7 +71,7 @@ describe('a scan', () => {
   ])('is reported when it %s', (words, history) => {
     const verdict = runCheck(scanSeesWritesCheck, history);
     expect(verdict.words).toHaveLength(1);
-    expect(verdict.words[0]).toContain(`A scan of client-1 ${words}`);
+    expect(verdict.words[0]).toContain(`A scan by client-1 ${words}`);
   });
 
   it('that failed is not judged', () => {

@@ -82,7 +82,11 @@ describe('commit order', () => {
   });
 
   it.each([
-    ['a commit index that falls', trace().committed(1, 1, 8, 5).committed(1, 1, 7, 5), 'fell from 8 to 7'],
+    [
+      'a commit index that falls',
+      trace().committed(1, 1, 8, 5).committed(1, 1, 7, 5),
+      'regressed from 8 to 7',
+    ],
     [
       'an entry applied twice',
       trace()
@@ -198,7 +202,7 @@ describe('merge completeness', () => {
       'applied only up to 8',
     );
     expect(runCheck(mergeCompletenessCheck, source().gone(2, 1).merged(1, 1, 2, 7)).words[0]).toContain(
-      'was gone',
+      'had already been destroyed',
     );
   });
 

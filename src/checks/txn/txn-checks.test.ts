@@ -140,10 +140,10 @@ test('a read gets the newest version at or below its timestamp, and nothing else
   expect(words(snapshotIsolationCheck, history().txnRead(39, ['t1_r0'], ['old']))).toEqual([]);
   expect(words(snapshotIsolationCheck, history().txnRead(40, ['t1_r0'], ['new']))).toEqual([]);
   expect(words(snapshotIsolationCheck, history().txnRead(41, ['t1_r0'], ['old']))[0]).toContain(
-    'newest version',
+    'latest version',
   );
   expect(words(snapshotIsolationCheck, history().txnRead(39, ['t1_r0'], ['new']))[0]).toContain(
-    'newest version',
+    'latest version',
   );
 });
 
@@ -159,6 +159,6 @@ test('a sum that changes is found, and two accounts are not all of them', () => 
     .txnRead(11, keys.slice(1), ['balance=9', 'balance=9']);
   expect(words(bankSumCheck, trace)).toEqual([]);
   expect(words(bankSumCheck, trace.txnRead(12, keys, ['balance=1', 'balance=2', 'balance=4']))[0]).toContain(
-    'up to 7',
+    'a total of 7',
   );
 });

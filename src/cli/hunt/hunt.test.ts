@@ -25,7 +25,7 @@ test('a find exits with 1, and its link fails the same check', async () => {
     expect.stringContaining(`${found?.check} fails: ${found?.words}`),
     'No client or target noticed: only an internal invariant broke.',
     `With ${RULE} on, the same run is clean.`,
-    'Timers: fast and 2 changes.',
+    'Timeouts: shortened, with 2 changes.',
     found?.link,
     '',
   ]);
@@ -73,7 +73,7 @@ test.each([
   ['hunt --until 5s', '--until changes a scenario, and none is given'],
   ['bench hunt R-FENCE', 'no rule "R-FENCE" that is enabled and guarded'],
   ['bench raft --budget 5', '--budget is only for bench hunt'],
-  ['bench raft writes', 'too much: "writes"'],
+  ['bench raft writes', 'unexpected argument "writes"'],
 ])('%s is refused in one line', async (line, words) => {
   const { code, out, err } = await cli(line.split(' ').map((word) => word.replaceAll('_', ' ')));
   expect([code, out, err.split('\n').length]).toEqual([2, '', 2]);

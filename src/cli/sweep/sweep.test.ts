@@ -86,7 +86,7 @@ describe('shards', () => {
     const first = await cli([...SWEEP, '--json', '--shard', '0/3'], { interruptAfter: 1 });
     expect([first.code, reportOf(first).coverage]).toMatchObject([130, { complete: false, next: 6 }]);
     const [, line = ''] =
-      /interrupted after 1 of 2 seeds; go on with:\n {4}raftide (.*)\n$/.exec(first.err) ?? [];
+      /interrupted after 1 of 2 seeds; to continue, run:\n {4}raftide (.*)\n$/.exec(first.err) ?? [];
     const rest = (await cli(wordsOf(line))).out;
     expect((await merged({ rest, b, c, first: first.out }, '--json')).out).toBe(whole.json);
     expect((await merged({ b, c, first: first.out })).err).toBe(

@@ -70,7 +70,7 @@ describe('a plan', () => {
   test('says when the replicas do not fit, and what PD gives up then', () => {
     const tight = cluster(2, 3_000, { capacity: '500GiB', available: '200GiB', used_size: '300GiB' });
     const plan = planForTest(tight, 'remove 1');
-    expect(plan.words).toMatch(/risk: Store \d fills up: its disk goes from 60 % to 80 %/);
+    expect(plan.words).toMatch(/risk: Store \d fills up: its disk goes from 60% to 80%/);
     expect(plan.zones.find(({ zone }) => zone === 'north')).toMatchObject({
       before: 0,
       after: expect.toSatisfy((count: number) => count > 400),
@@ -92,7 +92,7 @@ describe('a plan', () => {
       cluster(1, 6),
       'replicas 5',
       '',
-      'A rule asks for 5 replicas, each on a store of its own, and only 3 would be Up.',
+      'A rule requires 5 replicas, each on a different store, but only 3 would be Up.',
     ],
     [
       cluster(2, 6),
@@ -111,10 +111,15 @@ describe('a plan', () => {
       cluster(2, 6),
       'replicas 5',
       '',
-      'If east dies, no Region stops today, up to 6 during the change, and none after it.',
+      'If east goes down, no Region becomes unavailable today, up to 6 during the change, and none after it.',
     ],
     [cluster(2, 6), 'restart 45s', '', 'It takes at least 4 min 30 s.'],
-    [cluster(2, 6), 'restart', '', 'At worst, if north goes down while store 1 restarts, 3 Regions stop'],
+    [
+      cluster(2, 6),
+      'restart',
+      '',
+      'At worst, if north goes down while store 1 restarts, 3 Regions become unavailable',
+    ],
   ])('names what stands in the way or is at risk (%#)', (sketch, text, more, expected) => {
     expect(planForTest(sketch, text, ...(more === '' ? [] : [more])).words).toContain(expected);
   });

@@ -135,7 +135,7 @@ describe('what is wrong already', () => {
   });
 
   test('counts for today, whatever is taken to come back', () => {
-    expect(plan(DOWN, 'remove 1').words).toContain('If a dies, 4 Regions stop today');
+    expect(plan(DOWN, 'remove 1').words).toContain('If a goes down, 4 Regions become unavailable today');
     expect(plan(DISCONNECTED, 'remove 1').zones[0]).toMatchObject({ before: 30, after: 0 });
   });
 
@@ -264,9 +264,9 @@ describe('room', () => {
     const open = plan({ count: 3_000, all: { onDisk: 0.3, other: 300, ...unsized } }, 'remove 2', BY_ZONE);
     expect(open.json).toMatchObject({ replicas: null, stuck: null, least: { ms: null } });
     expect(open.words).toMatch(/unknown: The outcome depends .* `used_size`/);
-    expect(open.words).not.toMatch(/They fit|cannot finish/);
+    expect(open.words).not.toMatch(/The replicas fit|cannot finish/);
     const roomy = plan({ all: unsized }, 'remove 2');
-    expect(roomy.words).toMatch(/fine: They fit.* at most/);
+    expect(roomy.words).toMatch(/fine: The replicas fit.* at most/);
     expect(roomy.json.replicas).toBe(30);
   });
 });
@@ -284,7 +284,7 @@ describe('balancing follows the region score', () => {
 
   test('and may never settle on small disks', () => {
     expect(plan({ gib: 40 }, 'add 3').words).toMatch(/risk: There is so little free space on stores 1, 2/);
-    expect(plan({}, 'add 3').words).not.toContain('So little');
+    expect(plan({}, 'add 3').words).not.toContain('so little free space');
   });
 
   test('with capacities', () => {

@@ -37,13 +37,13 @@ test.each([
       min_lock: 'None',
       lock_num: 0,
     },
-    `${STOPPED} The lock is gone`,
+    `${STOPPED} The lock has been released`,
   ],
   ['with a redacted key', { last_resolve_attempt: attempt('lock', 'Some(?)') }, `a lock on ?. ${STARTED}`],
   [
     'in memory',
     { last_resolve_attempt: attempt('rts_cm_min_lock', `Some(${ENCODED})`) },
-    `stopped at a memory lock on t104_r1111, which holds back every Region that this store leads. ${STARTED}`,
+    `stopped at a memory lock on t104_r1111, which blocks every Region whose leader is on this store. ${STARTED}`,
   ],
   [
     'without an attempt',

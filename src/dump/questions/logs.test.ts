@@ -63,7 +63,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'the same cut in its timestamp',
     SLOW_REGION.replace(/\d{9},\\"Init.*/s, ''),
     'broken',
-    'names Region 7788',
+    'the resolved ts of Region 7788 is lagging',
   ],
   [
     'the same in a log in JSON',
@@ -98,7 +98,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       ),
     }),
     'broken note',
-    'Table 7 is 2 min behind',
+    'Table 7 is already 2 min behind',
     'not finished for 2 subscriptions',
   ],
   [
@@ -140,7 +140,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'an old line, and a checkpoint that has passed it',
     MORNING + NOW + changefeed('normal', 2),
     'note note',
-    'This is over',
+    'this is resolved',
   ],
   [
     'an old line alone in a log that goes on',
@@ -172,7 +172,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'a checkpoint after the error',
     changefeed('warning', 0, 'CDC:ErrKafkaSendMessage', '09:00'),
     'note',
-    'it works again',
+    'it has recovered',
   ],
   [
     'a changefeed that is cut in its error',
@@ -202,13 +202,13 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'one that has ended',
     SESSION('17:50:00') + safePointText(['gc_worker', tsoSecondsAgo(600)]),
     'note fine',
-    'This is over',
+    'this is resolved',
   ],
   [
     'an old safe point without a reason',
     NOW + safePointText(['gc_worker', tsoSecondsAgo(72_000)]),
     'unknown',
-    'That is 20 h back.',
+    'That is 20 h ago.',
   ],
   [
     'a service in the way of GC',
@@ -236,7 +236,7 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
     'a timeout that a later operator made good',
     TIMEOUT(STEPS, '17:55:00') + TIMEOUT(STEPS.replaceAll('90', '91'), '18:00:00', 'finish'),
     'note fine',
-    'This is over',
+    'this is resolved',
   ],
   [
     'actors that wait alike',
@@ -250,8 +250,8 @@ const CASES: readonly (readonly [name: string, text: string, states: string, ...
       logLine('call 18 failed', { regionID: 9, changefeed: 'orders', error: '[CDC:ErrReachMaxTry]row 5' }) +
       '[2025/03/04 18:00:00.000 +08:00] [ERROR] [a.go:1]\n["no sink"]\n[error="[tikv:9005]region 31 is away"]',
     'risk note',
-    '1 error: no sink. At 2025-03-04 10:00:00 UTC. About Region 31. Error code: tikv:9005.',
-    '2 warnings: call N failed. From 2025-03-04 09:00:00 UTC to 2025-03-04 10:00:00 UTC. About 2 Regions (4, 9). Changefeed: orders. Error codes: Unavailable, CDC:ErrReachMaxTry.',
+    '1 error: no sink. At 2025-03-04 10:00:00 UTC. Affects Region 31. Error code: tikv:9005.',
+    '2 warnings: call N failed. From 2025-03-04 09:00:00 UTC to 2025-03-04 10:00:00 UTC. Affects 2 Regions (4, 9). Changefeed: orders. Error codes: Unavailable, CDC:ErrReachMaxTry.',
   ],
   [
     'a log of another format, with an address',
@@ -299,14 +299,14 @@ test.each([
   const line = (message: string, time: string) =>
     logLine(message, { operator }, time).replace('WARN', 'INFO');
   const log = line('add operator', '18:00:00') + line(ending, '18:00:02');
-  expect(findingsText(log)).toContain('balance-leader was given up for Region 42');
+  expect(findingsText(log)).toContain('balance-leader was canceled for Region 42');
   expect(findingsText(log)).not.toContain('under way');
   expect(findingsText(log + line('operator finish', '18:00:09'))).toContain('has finished for Region 42');
 });
 
 test.each([
   ['gc_worker', 'gc_worker has not set a safe point yet.'],
-  ['br', 'br holds all garbage collection back'],
+  ['br', 'br is blocking all GC'],
 ])('a safe point of 0 has no date or distance: %s', (service, words) => {
   const text = safePointText([service, '0'], ['ticdc', tsoSecondsAgo(60)]);
   expect(findingsText(text)).toContain(words);
@@ -318,7 +318,7 @@ test('a failed changefeed is reported although its checkpoint is 0', () => {
   expect(
     findingsText(changefeed('failed', 0, 'CDC:ErrSinkURIInvalid').replace(tsoSecondsAgo(0), '0')),
   ).toContain(
-    'Changefeed orders is in the state failed, and has no checkpoint yet. Its last error is CDC:ErrSinkURIInvalid.',
+    'Changefeed orders is in state failed, and has no checkpoint yet. Its last error is CDC:ErrSinkURIInvalid.',
   );
 });
 
@@ -330,7 +330,7 @@ test.each([
   const answer = findingsText(
     JSON.stringify({ info: { state: 'error', error }, status: { 'checkpoint-ts': tsoSecondsAgo(9) } }),
   );
-  expect(answer).toContain('The changefeed is in the state error');
+  expect(answer).toContain('The changefeed is in state error');
   expect(answer).toContain(`Its last error is ${cause}.`);
   expect(answer).not.toContain('?');
 });

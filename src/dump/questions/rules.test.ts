@@ -69,32 +69,32 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'five voters by rule on five stores, one leaving',
     cluster('a a b b c:Offline', FIVE) + config() + rules({ count: 5 }),
-    'Store 5 stays Offline: the rule pd/default asks for 5 replicas, and the other stores can hold 4.',
-    'being emptied',
+    'Store 5 is stuck Offline: the rule pd/default requires 5 replicas, and the other stores can hold 4.',
+    'being scaled in',
   ],
   [
     'the same without the rules',
     cluster('a a b b c:Offline', FIVE) + config(),
     'pasted output does not say whether other stores can take its replicas. 3 Regions (100, 101, 102) have a voter count other than 3. Paste',
-    'being emptied',
+    'being scaled in',
   ],
   [
     'a store that only a constraint keeps',
     counted('a a b b c:Offline', 60, () => 20) + FOLLOWER_ZONE,
-    'the rule pd/far asks for 1 replica, and the other stores can hold 0',
-    'being emptied',
+    'the rule pd/far requires 1 replica, and the other stores can hold 0',
+    'being scaled in',
   ],
   [
     'the last store of a zone, from stores alone',
     counted('a a b b c:Offline', 60, () => 20) + config({ 'isolation-level': 'zone' }),
     'allows one replica in each zone',
-    'being emptied',
+    'being scaled in',
   ],
   [
     'learners on both TiFlash stores',
     cluster('a b c a+tiflash b+tiflash:Offline', { voters: [1, 2, 3], learners: [4, 5] }),
     'no other TiFlash store can take its replicas',
-    'being emptied',
+    'being scaled in',
   ],
   [
     'learners on one of two TiFlash stores',
@@ -106,19 +106,19 @@ test.each<[name: string, text: string, says: string, never: string]>([
     'a TiFlash store without Regions',
     counted('a b c a+tiflash b+tiflash:Offline', 60, (id) => (id > 3 ? 0 : 20)),
     'depends on how many TiFlash replicas',
-    'being emptied',
+    'being scaled in',
   ],
   [
     'the time left from counts',
     counted('a a b b c c c:Offline', 3_001, () => 1_000) + config(),
-    'at least 1 h 39 min 58 s: store limit lets stores 5, 6 take 30 replicas a minute',
+    'at least 1 h 39 min 58 s: store limit lets stores 5, 6 take 30 replicas per minute',
     'stays Offline',
   ],
   [
     'the time left at a pasted limit, with small Regions',
     cluster('a b c c:Offline', { voters: [1, 2, 4], mib: 10 }, 55) +
       JSON.stringify({ 3: { 'add-peer': 5, 'remove-peer': 5 } }),
-    'at least 2 min: store limit lets store 3 take 5 replicas a minute',
+    'at least 2 min: store limit lets store 3 take 5 replicas per minute',
     'default limits',
   ],
   [
@@ -177,7 +177,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
     'DR auto-sync',
     cluster('a a b b', { voters: [1, 2, 3], learners: [4] }) + DR,
     'If b goes down, writes wait for at least 30 s.',
-    'every Region stays available',
+    'no Region becomes unavailable',
   ],
   [
     'DR auto-sync, known from the Regions alone',
@@ -191,14 +191,14 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'zones that differ in case',
     cluster('east East west', { voters: [1, 2, 3] }),
-    'If east dies, 3 Regions stop',
+    'If east goes down, 3 Regions become unavailable',
     'East',
   ],
   [
     'SHOW PLACEMENT',
     '| Target | Placement | Scheduling_State |\n| POLICY p | FOLLOWERS=4 | NULL |\n| TABLE shop.t | FOLLOWERS=4 | PENDING |',
     'PD is not moving TABLE shop.t to satisfy the policy',
-    'nothing recognised',
+    'nothing recognized',
   ],
 ])('%s', (_, text, says, never) => {
   const answer = findingsText(text);

@@ -22,7 +22,7 @@ const SKETCH = {
     { id: 13, voters: [4, 2, 3], start: encodedTidbRowKey(888) },
   ],
 };
-const QUAY = 'If quay dies, 1 Region stops';
+const QUAY = 'If quay goes down, 1 Region becomes unavailable';
 const hostOf = (id: number): string => `tikv-${id}.db.example`;
 
 type Rows = readonly (readonly (string | number)[])[];
@@ -186,7 +186,9 @@ describe('tables of SQL', () => {
     ['the leaders only', barred(PEER_ROWS.filter((row) => row[3] !== 0))],
   ])('are a part of the Regions with %s', (_, peers) => {
     expect(clusterFromTexts(STORES, peers).whole.has('region')).toBe(false);
-    expect(findingsText(STORES, peers)).not.toMatch(/fewer than 3 voters|every Region stays available/);
+    expect(findingsText(STORES, peers)).not.toMatch(
+      /fewer than 3 voters|every Region stays available|no Region becomes unavailable/,
+    );
   });
 });
 
@@ -205,7 +207,7 @@ describe('tiup cluster display', () => {
     });
     const texts = [TWO_IN_QUAY, pdCtlStoreOutput(SKETCH), safe];
     expect(findingsText(...texts)).toMatch(
-      /^4 stores.*If quay goes down, PD loses its majority: 2 of its 3.*every Region stays available[^.]*\. But PD stops/,
+      /^4 stores.*If quay goes down, PD loses its majority: 2 of its 3.*no Region becomes unavailable[^.]*\. However, PD becomes unavailable/,
     );
     const { cluster } = must(
       scenarioOfImportedCluster(clusterFromTexts(...texts), { keepNames: true }).scenario,
@@ -259,7 +261,7 @@ describe('jq and grep', () => {
     expect(findingsText(pdCtlStoreOutput(SKETCH), JQ_REGIONS)).toContain(`${QUAY}.`);
     const picked = JQ_REGIONS.replace(']}"', '] | select(length == 3)}"');
     expect(findingsText(pdCtlStoreOutput(SKETCH), picked)).toContain(
-      'If quay goes down, at least 1 Region stops',
+      'If quay goes down, at least 1 Region becomes unavailable',
     );
   });
 
@@ -293,7 +295,7 @@ describe('a layout', () => {
   test('gets invented Regions that obey its labels', () => {
     const answer = findingsText(TOPOLOGY);
     expect(answer).toMatch(
-      /60 invented Regions.*If quay dies, no Region stops.*PD keeps its majority if any one zone/,
+      /60 generated Regions.*If quay goes down, no Region becomes unavailable.*PD keeps its majority if any one zone/,
     );
     expect(answer).not.toMatch(/is Up|Leaders|empty/);
     expect(scenarioOfImportedCluster(clusterFromTexts(TOPOLOGY)).scenario?.shows).toContain('invented');
@@ -301,19 +303,19 @@ describe('a layout', () => {
 
   test('without location-labels does not survive the zone with two stores', () => {
     expect(findingsText(topology('replication: { max-replicas: 3 }'))).toMatch(
-      /PD will ignore the label zone.*If quay dies, \d+ Regions stop/,
+      /PD will ignore the label zone.*If quay goes down, \d+ Regions become unavailable/,
     );
   });
 
   test('of TiDB Operator tells where PD is lost', () => {
     expect(findingsText(OPERATOR)).toMatch(
-      /^6 stores 3 zones.*If quay goes down, PD loses its majority.*If glen dies, no Region stops/,
+      /^6 stores 3 zones.*If quay goes down, PD loses its majority.*If glen goes down, no Region becomes unavailable/,
     );
   });
 
   test('that is damaged gives what stands before, and invents nothing', () => {
     expect(findingsText(`${TOPOLOGY}   - host: [`)).toMatch(
-      /^4 stores \(possibly incomplete\)(?!.*invented).*truncated or corrupted at line 24/,
+      /^4 stores \(possibly incomplete\)(?!.*generated).*truncated or corrupted at line 24/,
     );
   });
 
@@ -329,7 +331,7 @@ describe('answers that need no labels', () => {
   test('two of three stores stop everything', () => {
     const regions = SKETCH.regions.map((region) => ({ ...region, voters: [1, 2, 3] }));
     expect(findingsText(pdCtlStoreOutput({ stores: bare.stores.slice(0, 3), regions }))).toContain(
-      'If two stores go down, 4 of about 4 Regions stop',
+      'If two stores go down, 4 of about 4 Regions become unavailable',
     );
   });
 
@@ -337,7 +339,7 @@ describe('answers that need no labels', () => {
     const stores = pdCtlStoreOutput(bare).replace(`${hostOf(2)}:20160`, `${hostOf(1)}:20161`);
     const answer = findingsText(stores, pdCtlRegionOutput(bare));
     expect(answer).toContain(
-      'The machine tikv-1.db.example has stores 1, 2. If it dies, 1 Region stops. No label',
+      'The machine tikv-1.db.example has stores 1, 2. If it goes down, 1 Region becomes unavailable. No label',
     );
     expect(answer).not.toContain('The cluster tolerates the loss of any one store');
     expect(findingsText(stores)).toContain('If it goes down, some Regions become unavailable');
@@ -374,11 +376,7 @@ test.each([
     'output of /metrics',
     'pd-ctl store',
   ],
-  [
-    'ERROR 1227 (42000): Access denied; you need the PROCESS privilege\n',
-    'an SQL error',
-    'TIKV_STORE_STATUS',
-  ],
+  ['ERROR 1227 (42000): Access denied; you need the PROCESS privilege\n', 'a SQL error', 'TIKV_STORE_STATUS'],
   ['| Id | User |\n+--+\n| 1 | root |\n+--+\n', 'a table', 'TIKV_STORE_STATUS'],
   ['NAME     READY   STATUS\nbasic-pd-0   1/1   Running\n', 'a kubectl listing', 'kubectl get tidbcluster'],
   ['{"id": 71, "max_peer_count": 3}\n', 'JSON of an unknown kind', 'pd-ctl store'],
@@ -396,9 +394,9 @@ test.each([
 });
 
 test('a packed file and stray lines are named', () => {
-  expect(findingsText('\u001f\ufffd\b\0')).toContain('unpack it with gunzip');
+  expect(findingsText('\u001f\ufffd\b\0')).toContain('decompress it with gunzip');
   expect(findingsText(`$ date\n\`\`\`\nwhat now: hunter2\n${STORES}and then\n`)).toContain(
-    'line 3 (“what now”) is not understood, nor is 1 later line.',
+    'line 3 (“what now”) was not recognized, nor was 1 later line.',
   );
 });
 

@@ -49,7 +49,7 @@ test('a changefeed starts at a moment of the past', () => {
     'ErrTargetTsBeforeStartTs',
   );
   expect(run.type('createChangefeed changefeed=cf-1 startTs=soon')).toContain(
-    'now, beginning, backup or a moment',
+    'now, beginning, backup or a time',
   );
   expect(run.type('createChangefeed changefeed=cf-1 startTs=2s', 4)).toBe('');
   expect(Math.min(...arrivals(run, 3))).toSatisfy((ms: number) => ms >= 2_000 && ms < 2_500);

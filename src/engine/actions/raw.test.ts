@@ -66,7 +66,7 @@ test('bad requests get the real errors: limits, stale routes; an empty key is le
     'put key=a value=x store=3',
   );
   expect(stale.filter((words) => words.startsWith('ok'))).toHaveLength(1);
-  expect(stale.filter((words) => words.startsWith('NotLeader: Region'))).toHaveLength(2);
+  expect(stale.filter((words) => words.startsWith('NotLeader: the leader of Region'))).toHaveLength(2);
   expect(answers('get key=a store=9')).toEqual(['StoreNotMatch: there is no store 9']);
 });
 

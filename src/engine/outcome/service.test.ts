@@ -73,7 +73,7 @@ test('a gap that is over is told, and leaves the result ok', () => {
   const outcome = outcomeOf(storyWithoutCommands('first-light', 7), ['3s kill process=store-1']);
   expect(outcome.result).toBe('ok');
   expect(outcomeInEnglish(outcome)).toMatch(
-    /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were eventually acknowledged/,
+    /^Regions 1 and 4 were unavailable for up to 1\.\d s\. All \d+ writes were eventually acknowledged/,
   );
 });
 

@@ -14,7 +14,7 @@ test('after a TRUNCATE undo refuses and writes nothing; redo repeats it, and fla
   const run = new QueryableTestRun(storyVariantOf(STORY, [TRUNCATE, 'at=6.7s disaster']), 8);
   const written = run.writesDownstream;
   expect(run.type('recover way=undo', 2)).toMatch(
-    /^TRUNCATE TABLE on bank\.journal .* no row changes to invert$/,
+    /^TRUNCATE TABLE on bank\.journal .* undo has nothing to reverse$/,
   );
   expect(run.writesDownstream).toBe(written);
   const [pulled] = run.all('ddl.pulled');

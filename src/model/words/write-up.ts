@@ -25,7 +25,7 @@ export const writeUpWordsEn = {
     limits: 'Limitations of the model',
   },
   service: (withoutMs: number, failed: number) => {
-    const failures = `${failed === 0 ? 'no write' : countWithNoun(failed, 'write')} ${failed > 1 ? 'fail' : 'fails'}`;
+    const failures = `${failed === 0 ? 'no writes' : countWithNoun(failed, 'write')} ${failed === 1 ? 'fails' : 'fail'}`;
     if (withoutMs > 0) return `Some keys are unavailable for ${formatRoundedMs(withoutMs)}, and ${failures}.`;
     return failed === 0 ? 'All keys remain available, and no writes fail.' : `${failures}.`;
   },

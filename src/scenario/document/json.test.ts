@@ -33,5 +33,5 @@ test('no part of valid JSON is taken for the mistake', async () => {
 });
 
 test('deep nesting is refused in one line', () => {
-  expect(errorOf('['.repeat(100_000))).toBe('a few levels, got thousands');
+  expect(errorOf('['.repeat(100_000))).toBe('a few levels of nesting, got thousands');
 });

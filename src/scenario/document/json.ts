@@ -43,7 +43,7 @@ function firstMistake(json: string): string {
     if (error instanceof SyntaxError) return error.message;
   }
   // The parser is recursive, and has run out of stack.
-  return 'the JSON is nested too deeply: expected a few levels, got thousands';
+  return 'expected a few levels of nesting, got thousands';
 }
 
 /** Returns the start of a token, with invisible characters as their code points. */

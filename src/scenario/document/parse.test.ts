@@ -223,7 +223,7 @@ describe('a bad document gets one line naming the path and what was expected', (
     [
       'an unknown rule',
       { ...minimal, rules: { off: ['R-SORTS'] } },
-      'rules.off[0]: expected the id of a rule, got "R-SORTS" (did you mean R-SORT',
+      'rules.off[0]: expected the ID of a rule, got "R-SORTS" (did you mean R-SORT',
     ],
     [
       'a lease that outlives an election',

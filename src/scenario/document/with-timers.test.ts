@@ -83,9 +83,9 @@ test('a timer of the scenario’s own is stretched and counted, and a latency is
   });
   expect(timersInUseOf(real).changes).toEqual(['config.raft.tickUs', 'config.pd.storeLimitPerMinute']);
   expect([FIRST, own, real].map((each) => timersText(timersReport(each)))).toEqual([
-    'fast',
-    'fast and 2 changes',
-    'production and 2 changes',
+    'shortened',
+    'shortened, with 2 changes',
+    'production, with 2 changes',
   ]);
 });
 

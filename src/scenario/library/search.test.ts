@@ -51,7 +51,7 @@ test('every report finds its stories first, and so does its number alone', () =>
       expect(found(query).slice(0, stories.length).toSorted(), query).toEqual(stories.toSorted());
 });
 
-test('the id of a rule finds the story that exhibits it first', () => {
+test('the ID of a rule finds the story that exhibits it first', () => {
   for (const { id, story } of RULES.filter((rule) => rule.story !== '')) expect(found(id)[0], id).toBe(story);
 });
 

@@ -75,7 +75,7 @@ test.each([
 
 test.each([
   ['#/layouts?of=three-zone', 'the presets are'],
-  ['#/layouts?of=hunt', 'no layout "hunt"'],
+  ['#/layouts?of=hunt', 'no topology "hunt"'],
   ['#/course/11', 'a chapter from 1 to 10'],
   ['#/hunt/R-NONE', 'a rule such as'],
   ['#/new/one', 'nothing after #/new/'],

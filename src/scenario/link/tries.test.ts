@@ -54,6 +54,6 @@ test('a typed try has several commands, and a semicolon in quotes is text', () =
   });
   expect(parseTry('at=1s kill process=store-1', 5_000_000)).toEqual({
     ok: false,
-    error: 'try "at=1s kill process=store-1": expected no command before the mitigations start at 5s',
+    error: 'mitigation "at=1s kill process=store-1": expected no command before the mitigations start at 5s',
   });
 });

@@ -74,13 +74,10 @@ const FASTER: Effect = { figure: 'latency', subject: null, a: 3.5, b: 2.1 };
 test.each<[readonly Effect[], string]>([
   [[], 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.'],
   [[OUTAGE], 'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s.'],
-  [
-    [FASTER],
-    'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average instead of 3.5 ms.',
-  ],
+  [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average, not 3.5 ms.'],
   [
     [FASTER, OUTAGE],
-    'The variant has a gain and a price in 3 of 3 pairs of runs. The gain: writes take 2.1 ms on average instead of 3.5 ms. Side effects: 9.9 s without service, not 0 s.',
+    'The variant has a gain and a price in 3 of 3 pairs of runs. The gain: writes take 2.1 ms on average, not 3.5 ms. The price: 9.9 s without service, not 0 s.',
   ],
   [
     [{ figure: 'violation', subject: 'causality', a: 0, b: 2 }],
@@ -97,7 +94,7 @@ test('many effects are counted, in Chinese too', async () => {
     a: 500,
     b: 4_000,
   }));
-  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind instead of 0.5 s; 2 more\.$/);
+  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
   await loadLanguage('zh');
   expect(describeRunDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
 });

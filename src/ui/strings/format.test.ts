@@ -57,7 +57,7 @@ describe('format', () => {
     expect([shortTs(TS_ZERO), shortTs(TS_MAX), shortTs(composeTs(12_480, 7))]).toEqual([
       '–',
       '∞',
-      '12\u2009480 · 7',
+      '12,480 · 7',
     ]);
     expect([formatClockOffset(38_000), formatClockOffset(-500), formatClockOffset(0)]).toEqual([
       '+38.0 ms',

@@ -26,7 +26,7 @@ test.each<[Action, string, string]>([
   ],
   [
     { ...SET, stalenessUs: 0, bounded: 'yes' },
-    'let reader far read the present',
+    'let reader far read the latest data',
     '让读客户端 far 读当前的数据',
   ],
   [{ ...SET, bounded: 'no' }, 'let reader far read with exact staleness', '让读客户端 far 读延迟固定的数据'],

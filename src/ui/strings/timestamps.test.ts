@@ -32,7 +32,7 @@ test.each(['en', 'zh'] as const)(
 
 test('the wording that scripts get stays as it is', () => {
   expect(formatStatement(['answer.written', TS], english)).toBe('ok, version 645922823');
-  expect(formatStatement(['answer.txn-begun', TS], english)).toBe('begun at 2 464 ms · 7');
+  expect(formatStatement(['answer.txn-begun', TS], english)).toBe('begun at 2,464 ms, logical 7');
   expect(formatStatement(['inspect.label', 'nothingToDo'], english)).toBe('nothing to do');
   expect(tell(['inspect.label', 'nothingToDo'])).toBe('idle PD schedulers');
 });

@@ -102,7 +102,7 @@ test.each(TRADE_OFF_DIAL_IDS)('the labels of %s keep the vertical order of their
 });
 
 test('a dial says which of its values TiCDC does not accept', () => {
-  expect(noteOnTradeOff(curvesOf('dr-undo', 'own:2s')).words).toMatch(/refuses .* under 30 s/);
+  expect(noteOnTradeOff(curvesOf('dr-undo', 'own:2s')).words).toMatch(/rejects .* under 30 s/);
   expect(noteOnTradeOff(curvesOf('capture-joins', 'own:3s')).words).toMatch(/under 5 s .* 10 s/);
 });
 
