@@ -56,7 +56,7 @@ describe('lists', () => {
     const [first] = JSON.parse((await cli(['list', 'tikv#12573', '--json'])).out) as object[];
     expect(first).toEqual(libraryList().find(({ id }) => id === 'h2-flush-too-late'));
     expect(await cli(['list', 'zzz', '--json'])).toMatchObject({ code: 0, out: '[]\n' });
-    expect((await cli(['list', 'zzz'])).out).toBe('No story has all of these words.\n');
+    expect((await cli(['list', 'zzz'])).out).toBe('No scenario matches all of these words.\n');
     expect((await cli(['list', 'rolling', 'restart'])).out).toMatch(
       /^The action rollingRestart\n.*\n.*--do 'at=3s rollingRestart'/,
     );
@@ -237,7 +237,7 @@ describe('run', () => {
 describe('the way to an explanation', () => {
   test('a failing run prints the link that explains it, and that link fails the same way', async () => {
     const failed = await cli(['run', 'forgotten-lease', '--off', 'R-NO-EARLY-VOTE'], { real: true });
-    const link = /^why it broke: (\S+break=why\S*)$/m.exec(failed.err)?.[1] ?? '';
+    const link = /^why it failed: (\S+break=why\S*)$/m.exec(failed.err)?.[1] ?? '';
     const again = await cli(['open', link], { real: true });
     expect([failed.code, again.code, again.out]).toEqual([1, 1, failed.out]);
     expect((await cli(['run', 'forgotten-lease'], { real: true })).err).toBe('');

@@ -20,9 +20,9 @@ describe('run', () => {
     expect([code, lastLines(out, 7)]).toEqual([
       0,
       [
-        'safety    28 checks judged this run, and held',
+        'safety    28 checks applied to this run, all passed',
         'service   135 writes: 131 acknowledged, 0 failed, 4 still waiting (the oldest 9.9 s)',
-        '          no service for 9.9 s of 15 s, from az-1: Region 2 since 5.081 s, Region 5 since 5.560 s',
+        '          writes unavailable for 9.9 s of 15 s, from az-1: Region 2 since 5.081 s, Region 5 since 5.560 s',
         'delivery  cf-1 following, 1.2 s behind, nothing missing',
         'waiting   Writes to Regions 2 and 5 are waiting for a fault to be healed: there is a network partition between client-1 and store-2.',
         '            ← a request to Region 2 ← there is a network partition between client-1 and store-2 (since 5.0 s)',
@@ -178,7 +178,7 @@ describe('sweep', () => {
 test('a hunt says whether anybody could notice its find', async () => {
   const words = ['--budget', '200000', '--jobs', '1'];
   const { out } = await real('hunt', '--off', 'R-FLUSH-LEADER', ...words);
-  expect(out).toContain('No client or target noticed: only an internal invariant broke.');
+  expect(out).toContain('No client or downstream was affected: only an internal invariant was violated.');
   const seen = JSON.parse((await real('hunt', '--off', 'R-SORT', ...words, '--json')).out) as HuntReport;
   expect(seen.found?.noticed).toContain('sink-order');
 });

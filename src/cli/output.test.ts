@@ -130,7 +130,7 @@ test('a place that cannot be written is refused before the run', async () => {
 test('the report is printed although the disk filled up during the run', async () => {
   const { code, out, err } = await run([...SHORT, '--metrics', join(folder, 'm')], undefined, 'is full');
   expect([code, err]).toEqual([2, `raftide: --metrics: ${join(folder, 'm')}: is full\n`]);
-  expect(out).toMatch(/^ok: \d+ checks held/m);
+  expect(out).toMatch(/^ok: \d+ checks passed/m);
 });
 
 test.each([SHORT, ['list'], ['help'], ['url', 'first-light'], ['trace', 'first-light', '--until', '1s']])(
@@ -144,7 +144,7 @@ test.each([SHORT, ['list'], ['help'], ['url', 'first-light'], ['trace', 'first-l
 test('a closed pipe leaves the verdict as it is, and ends a trace early', async () => {
   const failed = await run(VIOLATING, 'EPIPE');
   expect(failed.code).toBe(1);
-  expect(failed.err).toMatch(/^why it broke: \S+\n$/);
+  expect(failed.err).toMatch(/^why it failed: \S+\n$/);
   expect(await run(SHORT, 'EPIPE')).toMatchObject({ code: 0, err: '' });
   // The run must stop when the pipe closes: the whole simulated hour would take minutes.
   expect(await run(['trace', 'first-light', '--until', '1h'], 'EPIPE')).toMatchObject({ code: 0, err: '' });

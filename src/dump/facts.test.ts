@@ -96,7 +96,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'a gap in TiKV',
     logLine('the max gap of follower safe-ts is large', { gap: '45000ms', region_id: 9 }),
-    'follows, Region 9 is furthest behind: 45 s',
+    'follower Regions, Region 9 is furthest behind: 45 s',
   ],
   [
     'a paused changefeed',

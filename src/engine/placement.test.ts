@@ -196,7 +196,7 @@ describe('a store that leaves', () => {
     const scenario = parsed(regionsOn([1, 3, 5], 1, 0), { maxStoreDownUs: 6 * S });
     const run = started(scenario, '0.1s kill process=store-2', '3s deleteStore store=1');
     expect(run.layoutAt(5)).toEqual(['1 3* 5']);
-    expect(run.reasons(1)[0]).toMatch(/is waiting for store 2, .* disconnected/);
+    expect(run.reasons(1)[0]).toMatch(/is waiting for store 2, .* Disconnected/);
     expect(run.layoutAt(8)).toEqual(['3* 4 5']);
   });
 

@@ -52,7 +52,7 @@ test('the death of PD’s leader is told with what it holds back', () => {
   const { root, tell } = momentOf(FIRST, 4, '3s kill process=pd-1');
   expect([root, tell().plain]).toEqual([
     'pd-1 is down',
-    'You killed pd-1. Changefeed cf-1 waits for PD to elect a leader.',
+    'You killed pd-1. Changefeed cf-1 is waiting for PD to elect a leader.',
   ]);
 });
 

@@ -77,7 +77,7 @@ test('a transfer that hangs is listed, and keeps its cause when PD gives up', ()
   const { frame } = momentOf('old-term-entry', 8, '4.96s transferLeader region=1 store=2');
   expect(frame.outcome.notCarriedOut.map(({ atMs }) => atMs)).toContain(4_960);
   expect(momentOf('hlc-transfer', 9.82, '3.2s transferLeader region=2 store=1').tell().plain).toMatch(
-    /PD gave up: timed out, because the link .* is cut/,
+    /PD gave up: timed out, because there is a network partition between /,
   );
 });
 

@@ -108,7 +108,7 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   // The Region with two voters in one zone moves too.
   const moves = heldBy(11) + 1;
   engine.advance(S);
-  expect(sentence()).toMatch(new RegExp(`^PD has ${moves} replicas to move\\. .*your clock\\.$`));
+  expect(sentence()).toMatch(new RegExp(`^PD has ${moves} replicas to move\\. .*time in your cluster\\.$`));
   expect(bars()[0]).toMatchObject({ realId: 11, is: 'leaving', replicas: heldBy(11) });
   engine.advance(scenario.untilUs);
   expect(bars()[0]).toMatchObject({ is: 'gone', began: heldBy(11), replicas: 0 });

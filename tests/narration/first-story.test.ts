@@ -175,7 +175,7 @@ describe('a visitor who leaves the script', () => {
   it('is told what a dead queue, a dead capture and a slow view do', () => {
     const queue = visit(withLightLoad(storyOf('mq-consumer'), 10), [2, 'kill process=kafka-1']);
     for (const seconds of [4, 12])
-      expect(queue(seconds).plain).toBe('You killed kafka-1. Changefeed cf-1 waits for a restart.');
+      expect(queue(seconds).plain).toBe('You killed kafka-1. Changefeed cf-1 is waiting for a restart.');
     expect(visit(storyOf('owner-switch'), [1.5, 'kill process=capture-b'])(2).plain).toBe(
       'You killed capture B. Its spans stand still until its lease runs out.',
     );

@@ -40,7 +40,7 @@ test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes 
   const kill = (process: string) => ({ at: US_PER_S, do: 'kill', process }) as const;
   const commands = [kill('store-1'), kill('store-2')];
   const result = await resultAtEnd({ ...must(libraryDoc(id), 'a story'), untilUs: 5 * US_PER_S, commands });
-  expect(result).toMatch(/no service for.* No guarantee was broken.*, but the run is degraded\.$/);
+  expect(result).toMatch(/unavailable for.* No guarantee was broken.*, but the run is degraded\.$/);
 });
 
 test.each([

@@ -50,7 +50,7 @@ test('a dead store has not recovered before its lag has had time to grow, and a 
     recoveredAfterMs: expect.toSatisfy((ms: number) => ms > 1_000) as unknown,
   });
   expect(verdict).toMatch(
-    /^For writes and lag, no mitigation beats waiting.* With “restart.* still short of a replica/,
+    /^For writes and lag, no mitigation beats waiting.* With “restart.* still under-replicated/,
   );
   expect(tries.at(-1)?.notCarriedOut).toMatch(/would leave 2 stores/);
 });

@@ -51,7 +51,9 @@ test.each(Array.from({ length: drawsOf(2) }, (_, i) => i + 1))(
       row('Write latency', must(writes.slowestMs, 'a write')),
       row('Checkpoint lag of cf-1', must(untouched.worstLagMs, 'a lag')),
       `Each mitigation is applied ${formatRoundedMs(waitMs)} after the fault.`,
-      gaps.length === 0 ? 'All keys remain available' : `no service for ${formatRoundedMs(withoutServiceMs)}`,
+      gaps.length === 0
+        ? 'All keys remain available'
+        : `unavailable for ${formatRoundedMs(withoutServiceMs)}`,
       ...(gaps.length === 0
         ? []
         : [
@@ -62,7 +64,7 @@ test.each(Array.from({ length: drawsOf(2) }, (_, i) => i + 1))(
           ]),
     ];
     for (const part of expected) expect(text).toContain(part);
-    expect(text).toMatch(/^\| [\d.]+ m?s \| .* waits? (for|while) /m);
+    expect(text).toMatch(/^\| [\d.]+ m?s \| .* waiting (for|while) /m);
   },
 );
 

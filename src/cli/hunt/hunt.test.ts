@@ -23,7 +23,7 @@ test('a find exits with 1, and its link fails the same check', async () => {
   expect(text.slice(1, -6).map((line) => line.trim())).toEqual(found?.commands);
   expect(text.slice(-6)).toEqual([
     expect.stringContaining(`${found?.check} fails: ${found?.words}`),
-    'No client or target noticed: only an internal invariant broke.',
+    'No client or downstream was affected: only an internal invariant was violated.',
     `With ${RULE} on, the same run is clean.`,
     'Timeouts: shortened, with 2 changes.',
     found?.link,
@@ -36,7 +36,7 @@ test('nothing found exits with 0, and says what was tried', async () => {
   const { code, out } = await cli(words);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^Nothing found in 1 run .*1 checked to the end, \d+ of \d+ coverage points reached.*That proves nothing\. .* --from 8\.\n$/s,
+    /^Nothing found in 1 run .*1 checked to the end, \d+ of \d+ coverage points reached.*This does not prove that there is no bug\. .* --from 8\.\n$/s,
   );
   const { found, tried } = JSON.parse((await cli([...words, '--json'])).out) as HuntReport;
   expect([found, tried.runs]).toEqual([null, 1]);
@@ -177,7 +177,7 @@ test('trial 0 is the scenario as it is, whatever --seed is', async () => {
 
 test.each([
   ['needs a setting', 'R-SAFE-INTERVAL'],
-  ['is off by default', 'R-RTS-HONOUR-DISCARD'],
+  ['is disabled by default', 'R-RTS-HONOUR-DISCARD'],
 ])('the command after a miss finds the failure of a rule that %s', async (_, rule) => {
   const missed = await cli(['hunt', '--off', rule, '--budget', '1']);
   const words = /^raftide (hunt .*) --futures$/m.exec(missed.out)?.[1]?.split(' ') ?? [];

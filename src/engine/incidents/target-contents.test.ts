@@ -117,7 +117,7 @@ test("a new writer that reuses the newest file's number is caught, although the 
   const restart = ['at=4s pauseChangefeed changefeed=cf-1', 'at=4.5s resumeChangefeed changefeed=cf-1'];
   const run = new QueryableTestRun(bank([CSV], restart, ['workload[0].endAtUs=4s']), 9);
   expect(run.violated).toEqual(['target-contents']);
-  expect(checkOf(run)?.first?.words).toMatch(/^s3 lacks \d+ of .* overwrote b\/csv\/.*CDC0+1\.csv at /);
+  expect(checkOf(run)?.first?.words).toMatch(/^s3 is missing \d+ of .* overwrote b\/csv\/.*CDC0+1\.csv at /);
 });
 
 test('a former writer’s transaction that lands late is reported with the money lost, also after a seek (ticdc#1882)', () => {

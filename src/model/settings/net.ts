@@ -21,8 +21,8 @@ export const NET_SETTINGS = {
   bandwidthBytesPerS: bytesSetting(1_250_000_000),
   /**
    * How long a connection to a paused process lives. Across a network partition or to a machine without power, a gRPC connection ends once
-   * its data has waited for 3/13 of this. TiKV: `server.grpc-keepalive-time` (10 s) plus `grpc-keepalive-timeout` (3 s), in tikv:
-   * src/server/config.rs.
+   * its data has waited for 3/13 of this. TiKV: `server.grpc-keepalive-time` (10 s) plus `grpc-keepalive-timeout` (3 s),
+   * in tikv: src/server/config.rs.
    */
   keepaliveTimeoutUs: intervalSetting(13 * US_PER_S, 1_300 * US_PER_MS),
   /**

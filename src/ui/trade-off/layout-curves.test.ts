@@ -135,6 +135,6 @@ test('a note names the line whose runs have no result, if the other line is fine
     baselineRuns.includes(i) ? (results?.map((each) => ({ ...each, ...failure })) ?? null) : results,
   );
   expect(noteOnTradeOff({ ...fine, answers }).words).toMatch(
-    /only the run “by leader” could not be judged\. .*come to rest/,
+    /only the run “by leader” could not be judged\. .*quiesce/,
   );
 });
