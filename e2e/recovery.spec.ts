@@ -34,5 +34,5 @@ test('the console takes the command line of the real tool @full', async ({ page 
   await line.fill('cdc redo apply --storage s3://redo/cf-1 --sink-uri tidb://');
   await line.press('Enter');
   await page.evaluate(() => window.raftide.idle().then(() => window.raftide.play()));
-  await expect(page.locator('[data-view=console]')).toContainText('the service is back');
+  await expect(page.locator('[data-view=console]')).toContainText('service is restored');
 });

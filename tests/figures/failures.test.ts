@@ -58,7 +58,7 @@ test('a lock timeout is a failed write, and one locked row is no outage of its R
   expect(outcome.service).toMatchObject({ failed: 1, gaps: [{ lockedKey: 't1_r3' }] });
   for (const text of [outcomeText(outcome), outcomeInEnglish(outcome)]) {
     expect(text).toContain('t1_r3');
-    expect(text).not.toContain('no service');
+    expect(text).not.toContain('unavailable');
   }
 });
 
