@@ -40,7 +40,7 @@ test('the mouse alone leads from a stuck checkpoint to the crash behind it', asy
   await page.getByRole('button', { name: /^Downstream: / }).click();
   await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
   const cause = inspector(page).locator('[data-blame]');
-  await expect(cause).toContainText('waits for an election: store 3 is down.');
+  await expect(cause).toContainText('waiting for an election: store 3 is down.');
   await cause.getByRole('button', { name: 'the story’s action at 3.750 s: kill store 3' }).click();
   await expect(page.locator('.story-time')).toContainText('3.750 s');
 });

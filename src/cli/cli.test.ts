@@ -88,7 +88,7 @@ describe('run', () => {
     expect(out).toMatch(/^events {7}1,234,567$/m);
     expect(out).toMatch(/^write {2,}4 {2,}1\.50 ms {2,}2\.00 ms {2,}3\.00 ms {2,}250 ms$/m);
     expect(out).toMatch(/^cdc {2,}— {2,}— /m);
-    expect(out).toMatch(/2\.0 MiB between zones/);
+    expect(out).toMatch(/2\.0 MiB across zones/);
     expect(out).toMatch(/ok: 1 check passed, every write was acknowledged\n$/);
   });
 
@@ -532,7 +532,7 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     ],
     [
       ['run', 'first-light', '--off', 'R-SORTED'],
-      '--off R-SORTED: rules.off[0]: expected the id of a rule, got "R-SORTED" (did you mean R-SORT',
+      '--off R-SORTED: rules.off[0]: expected the ID of a rule, got "R-SORTED" (did you mean R-SORT',
     ],
     [
       ['run', 'first-light', '--do', 'splitRegion region=3'],

@@ -47,7 +47,7 @@ describe('run', () => {
   test.each([
     [
       [],
-      'ok: 17 checks passed, every write was acknowledged, but reader “nearest” got no response for 6.1 s',
+      'ok: 17 checks passed, every write was acknowledged, but reader “nearest” had no response for 6.1 s',
     ],
     [['--until', '9s'], 'but 2 reads are still waiting, and reader “nearest” has had no response for 3.0 s'],
     [['--until', '300ms'], 'no read has completed'],
@@ -71,7 +71,7 @@ describe('compare', () => {
     const { code, out } = await real(...words, '--strict');
     expect([code, firstLine(out)]).toEqual([
       1,
-      'b is worse in 3 of 3 pairs of runs: 3.0 s without service, not 0 s',
+      'b is worse in 3 of 3 pairs of runs: writes unavailable for 3.0 s instead of 0 s',
     ]);
     const report = JSON.parse((await real(...words, '--json')).out) as CompareReport;
     expect([Object.keys(report.a), report.effects.map(({ figure }) => figure)]).toEqual([
@@ -88,7 +88,7 @@ describe('compare', () => {
   test('does not call chance a difference, nor two outages well', async () => {
     const reroll = ['--a', '', '--b', "--do 'at=2s reroll salt=1'"];
     expect(firstLine((await real('compare', ...BARE, ...reroll)).out)).toMatch(
-      /^no difference beyond noise in service, .* cross-zone traffic$/,
+      /^no difference beyond noise in availability, .* cross-zone traffic$/,
     );
     expect(firstLine((await real('compare', ...BARE, '--do', CUT, ...reroll)).out)).toMatch(
       /^no difference beyond noise in .*: both are degraded$/,

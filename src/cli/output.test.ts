@@ -67,7 +67,7 @@ test('buckets, prefixes and topics do not lead out of --sink-out', async () => {
 
 test('nothing is written when the engine names a path outside', async () => {
   const written = () => ['a', 'b/../../c'].map((path) => ({ path, text: '' }));
-  expect(await writeSinkFiles(join(folder, 'out'), { written }, nodeIo())).toContain('lies outside');
+  expect(await writeSinkFiles(join(folder, 'out'), { written }, nodeIo())).toContain('is outside');
   expect(readdirSync(folder)).toEqual([]);
 });
 

@@ -70,7 +70,7 @@ test('a capture whose lease ran out long ago is not blamed', () => {
 test('without captures nothing is promised, and the worst lag is the present one', () => {
   expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps()).toEqual(['capture A dies']);
   const { engine, tell, lagMs } = momentOf(smallOf(FIRST), 14, KILL_B, KILL_A);
-  expect(tell().plain).toMatch(/waits for a restart: capture A and capture B are down\.$/);
+  expect(tell().plain).toMatch(/is waiting for a restart: capture A and capture B are down\.$/);
   const figures = must(tell(0, Infinity).experiment, 'an experiment').latest.with;
   expect(figures.lags[0]?.worstUs).toBeCloseTo((lagMs ?? 0) * US_PER_MS);
   expect(JSON.stringify(engine.inspect('changefeed:cf-1')?.facts)).not.toContain('no owner');

@@ -52,7 +52,7 @@ test('no write is said to wait while the client is dead', () => {
 test('views that were behind already are not said to have kept up', () => {
   const story = { ...storyOf('ckpt-whole-way'), commands: [], untilUs: 20 * US_PER_S };
   const [, sentence] = sentenceAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
-  expect(sentence).toMatch(/waits for a timeout: node 1 of “mv” is paused\.$/);
+  expect(sentence).toMatch(/waiting for a timeout: node 1 of “mv” is paused\.$/);
   expect(sentence).not.toContain('no view');
 });
 
@@ -73,7 +73,7 @@ test.each([
     9,
     ['6s setReads reader=stale stalenessUs=200ms'],
     'ok',
-    /Reads of “stale” take \d\d ms on average instead of 0\.\d ms; a read/,
+    /Reads by “stale” take \d\d ms on average instead of 0\.\d ms; a read/,
   ],
 ])('at %i s after %j the sentence speaks of readers', (seconds, script, result, words) => {
   expect(sentenceAt(seconds, script, READERS)).toEqual([result, expect.stringMatching(words)]);

@@ -24,7 +24,7 @@ test('a find exits with 1, and its link fails the same check', async () => {
   expect(text.slice(-6)).toEqual([
     expect.stringContaining(`${found?.check} fails: ${found?.words}`),
     'No client or downstream was affected: only an internal invariant was violated.',
-    `With ${RULE} on, the same run is clean.`,
+    `With ${RULE} enabled, the same run is clean.`,
     'Timeouts: shortened, with 2 changes.',
     found?.link,
     '',
@@ -55,7 +55,7 @@ test('bench hunt has a row for each rule, and sums them up', async () => {
   expect(code).toBe(0);
   expect(out.split('\n').slice(1)).toEqual([
     expect.stringMatching(
-      /^R-FLUSH-LEADER +1 +[\d\s]+ 1 {2}stamped-under-leadership \(not its guard\), from h5/,
+      /^R-FLUSH-LEADER +1 +[\d,]+ +1 {2}stamped-under-leadership \(not its guard\), from h5/,
     ),
     expect.stringMatching(/^R-TSO-SAVE-GUARDED +1 .* not found$/),
     '1 of 2 found (50%) within 1 events each; median steps: 1',

@@ -298,7 +298,9 @@ describe('a layout', () => {
       /60 generated Regions.*If quay goes down, no Region becomes unavailable.*PD keeps its majority if any one zone/,
     );
     expect(answer).not.toMatch(/is Up|Leaders|empty/);
-    expect(scenarioOfImportedCluster(clusterFromTexts(TOPOLOGY)).scenario?.shows).toContain('invented');
+    expect(scenarioOfImportedCluster(clusterFromTexts(TOPOLOGY)).scenario?.shows).toContain(
+      'generated Regions',
+    );
   });
 
   test('without location-labels does not survive the zone with two stores', () => {

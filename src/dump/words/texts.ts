@@ -58,7 +58,7 @@ export const importSentences = {
   'missing.answer':
     'There are no findings yet. Paste complete command output, or log lines such as `slow region`, `slow table` and `operator timeout`.',
   'missing.store': 'Which stores are up, and in which zones: paste all of `pd-ctl store`.',
-  'missing.region': 'The state of every Region: paste all of `pd-ctl region`.',
+  'missing.region': 'Region-by-Region findings for the whole cluster: paste all of `pd-ctl region`.',
   'missing.config': (replicas: number, mib: number) =>
     `PD’s settings: paste \`config show\`. Until then Raftide assumes ${replicas === 0 ? '' : `${plural(replicas, 'replica')} and `}merges up to ${formatMib(mib)}.`,
   'missing.scheduler': 'Which schedulers are running: paste all of `scheduler show`.',

@@ -114,7 +114,7 @@ describe('leaders', () => {
     const rests = events.flatMap((event) =>
       event.kind === 'pd.resting' ? [formatStatement(event.reason, english)] : [],
     );
-    expect(rests).toEqual(['leader-schedule-limit has been reached: 0']);
+    expect(rests).toEqual(['leader-schedule-limit (0) has been reached']);
     expect(why(engine, { do: 'pdConfig', name: 'max-store-down-time', value: 'soon' })).toMatch(
       /^max-store-down-time cannot be "soon": expected a value with its unit, from \d/,
     );

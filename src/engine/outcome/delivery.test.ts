@@ -60,7 +60,7 @@ test('one that restarts for ever says since when and why', () => {
   ).report();
   expect(outcome.result).toBe('degraded');
   expect(outcomeInEnglish(outcome)).toMatch(
-    /has been retrying after an error since [\d.]+ s, with \d restarts?: .*does not answer/,
+    /has been retrying after an error since [\d.]+ s, with \d restarts?: .*is not responding/,
   );
 });
 

@@ -128,7 +128,7 @@ test('Regions without a majority are a gap although nobody writes', () => {
 test('a disaster is a gap until the application is served downstream', () => {
   const outcome = outcomeOf(storyOf('dr-undo'));
   expect(outcomeInEnglish(outcome)).toBe(
-    'Service was restored after 2.3 s. 22 acknowledged transactions are lost.',
+    'Service was restored after 2.3 s. 22 acknowledged transactions were lost.',
   );
   expect(outcome.service).toMatchObject({ waiting: 0, stalled: false });
   expect(outcome.delivery).toMatchObject([{ state: 'lost', lost: 22 }]);

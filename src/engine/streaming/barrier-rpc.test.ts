@@ -33,7 +33,7 @@ describe('barriers by unary calls', () => {
 
   test('name the slow view of a node, and are answered when it is dropped', () => {
     const run = unary().to(2).do('slowView view=rich rowUs=2s').to(5);
-    expect(run.view('accounts').why).toMatch(/^waits for rich on mv-compute-1/);
+    expect(run.view('accounts').why).toMatch(/^waiting for rich on mv-compute-1/);
     expect(run.sql('DROP MATERIALIZED VIEW rich')).toBe('dropped rich');
     expect(run.to(6.5).late).toEqual([]);
     expect(run.reports[0]?.restarts).toEqual([]);

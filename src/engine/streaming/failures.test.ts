@@ -96,7 +96,7 @@ describe('the object store', () => {
   test('makes views late when it is slow, and is named as the reason', () => {
     const run = slowed('1600ms').to(7);
     for (let step = 0; step < 20; step++) {
-      expect(run.wait(0.37).view('total').why).toMatch(/mv-compute-1 waits for mv-s3$/);
+      expect(run.wait(0.37).view('total').why).toMatch(/mv-compute-1 is waiting for mv-s3$/);
       expect(run.view('total').ageS).toBeLessThan(6);
     }
     expect(run.reports[0]?.restarts).toEqual([]);
@@ -107,7 +107,7 @@ describe('the object store', () => {
     const run = slowed('4500ms').to(29.9);
     expect(run.reports[0]?.restarts).toEqual([]);
     expect(run.to(33).view('total').why).toMatch(
-      /upload of mv-compute-1 failed ← mv-compute-1 waits for mv-s3$/,
+      /upload of mv-compute-1 failed ← mv-compute-1 is waiting for mv-s3$/,
     );
   });
 

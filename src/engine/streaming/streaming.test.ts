@@ -26,7 +26,7 @@ describe('the stories show what they tell', () => {
       'partial/alike',
     ]);
     expect(run.view('rich').why).toMatch(
-      /^waits for alike on global-compute-2, for [\d.]+ s ← alike on global-compute-2 has \d+ rows left to process, 150 ms each$/,
+      /^waiting for alike on global-compute-2, for [\d.]+ s ← alike on global-compute-2 has \d+ rows left to process, 150 ms each$/,
     );
     expect(run.view('accounts', 1)).toMatchObject({ why: '', logFor: ['alike'] });
     expect(run.to(17.5).late).toEqual([]);
@@ -181,7 +181,7 @@ test('the scope changes by a restart, and a view that is behind catches up befor
 });
 
 test.each([
-  ['pause process=mv-compute-2', /^waits for levels on mv-compute-2, .* ← mv-compute-2 is paused$/],
+  ['pause process=mv-compute-2', /^waiting for levels on mv-compute-2, .* ← mv-compute-2 is paused$/],
   ['kill process=mv-meta', /^mv-meta is down$/],
   ['kill process=mv-s3', /an upload of mv-compute-\d failed ← mv-s3 is down$/],
   ['fault id=f fault=stall-disk process=mv-meta', /^waiting for a commit on mv-meta/],

@@ -72,8 +72,7 @@ export const STORE_ACTIONS = {
     source: 'tikv: src/config/mod.rs',
   }),
   rollingRestart: declareAction({
-    words:
-      'Do a rolling restart of all stores, evicting the leaders from each one first (tiup cluster reload).',
+    words: 'Do a rolling restart of all stores, evicting leaders first (tiup cluster reload).',
     params: {
       downUs: optional(
         rangeParam('duration', 1, 3_600_000_000, 'how long each is down; three Raft ticks when omitted'),

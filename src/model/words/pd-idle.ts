@@ -63,8 +63,7 @@ const regions = (count: number): string => (count === 1 ? 'one Region' : `${coun
 export const pdIdleWords: TranslationsFor<PdIdleSentences> = {
   'rest.off': (name) => `${name} is disabled`,
   'rest.busy': (region) => `an operator is in progress for Region ${region}`,
-  'rest.schedule-limit': (setting, limit) =>
-    `${setting} has been reached: ${limit} operators are in progress`,
+  'rest.schedule-limit': (setting, limit) => `${setting} (${limit}) has been reached`,
   'rest.nothing-wrong': 'nothing needs repair',
   'rest.not-prepared': (heard, all) =>
     `PD has just started and knows the leaders of ${heard} of ${regions(all)}: it is waiting for the rest`,
