@@ -45,7 +45,7 @@ async function faults(page: Page, over = ''): Promise<readonly string[]> {
 
 /** Dialogs by their keys, and by how the page names what has none. */
 const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<void>])[] = [
-  ['Stories', (page) => page.keyboard.press('g')],
+  ['Scenarios', (page) => page.keyboard.press('g')],
   ['Keys', (page) => page.keyboard.press('?')],
   ['Glossary', (page) => page.keyboard.press('h')],
   ['Commands', (page) => page.keyboard.press('ControlOrMeta+k')],
@@ -57,7 +57,7 @@ const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<
     },
   ],
   ['Run until', (page) => page.keyboard.press('u')],
-  ['Curves of the chart', (page) => page.getByRole('button', { name: 'Write latency' }).click()],
+  ['Chart series', (page) => page.getByRole('button', { name: 'Write latency' }).click()],
   [
     'Messages to show',
     async (page) => {

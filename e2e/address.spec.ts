@@ -41,7 +41,7 @@ test('the reader of a link made after a click reads the sentence of its sender @
   await split(page);
   await seek(page, '4.6s');
   const sentence = page.locator('[data-caption]');
-  await expect(sentence).toHaveText(/^Store 3 has died\. Regions 3 and 6 have no leader/);
+  await expect(sentence).toHaveText(/^Store 3 has crashed\. Regions 3 and 6 have no leader/);
   const reader = await context.newPage();
   await open(reader, await copiedBy(page, page.getByRole('button', { name: 'Copy link' })));
   await expect(reader.locator('[data-caption]')).toHaveText((await sentence.textContent()) ?? 'nothing');
@@ -120,12 +120,12 @@ test('a hunt and another story are one step of Back each @full', async ({ page }
   await expect(page).toHaveURL(/[?&]hunt\b/);
   await expect(page.locator('[data-view="hunt"]')).toBeVisible();
   await page.goBack();
-  await expect(page.locator('[data-caption]')).toHaveText(/^You (asked to )?split/);
+  await expect(page.locator('[data-caption]')).toHaveText(/^You (asked PD to )?split/);
 
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('combobox', { name: 'Commands' }).fill('first-light');
   await page.getByRole('option', { name: /first-light/ }).click();
   await expect(page).toHaveURL(/#\/first-light$/);
   await page.goBack();
-  await expect(page.locator('[data-caption]')).toHaveText(/^You (asked to )?split/);
+  await expect(page.locator('[data-caption]')).toHaveText(/^You (asked PD to )?split/);
 });

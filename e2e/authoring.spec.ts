@@ -72,12 +72,12 @@ test('a moment outside of the run is refused in one line', async ({ page }) => {
   await openAt(page, 'h5-merge-without-flush', '0.5s');
   await page.keyboard.press('e');
   const script = page.getByRole('tabpanel', { name: 'Script' });
-  await script.getByLabel('Moment of caption 1').fill('soon');
+  await script.getByLabel('Time of caption 1').fill('soon');
   await script.getByLabel('Title').fill('Still applied');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Still applied' })).toBeVisible();
-  await expect(script.getByRole('alert')).toContainText('soon is not a moment');
-  await expect(script.getByLabel('Moment of caption 1')).toHaveValue('soon');
+  await expect(script.getByRole('alert')).toContainText('soon is not a');
+  await expect(script.getByLabel('Time of caption 1')).toHaveValue('soon');
 });
 
 freshTest('no way of leaving the form loses typed words', async ({ page }) => {

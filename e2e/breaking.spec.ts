@@ -12,7 +12,7 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
   await openAt(page, 'half-committed', '8s');
   await page.getByRole('button', { name: 'Now break it', exact: true }).click();
   await expect(page.locator(caption)).toHaveText(
-    'Without the rule, money appears: 203 where there were 200.',
+    'Without the rule, money appears: the total is 203 instead of 200.',
     {
       timeout: 30_000,
     },
@@ -21,11 +21,13 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
   const broken = page.getByRole('region', { name: 'Without it' });
   await expect(broken.getByRole('figure')).toHaveAccessibleName('Total: 203', { timeout: 15_000 });
   await expect(safe.getByRole('figure')).toHaveAccessibleName('Total: 200');
-  await expect(broken.getByRole('group', { name: 'Receipt: wrong' })).toContainText(/200.*≠.*203/);
-  await expect(safe.getByRole('group', { name: 'Receipt: right' })).toContainText(/200.*=.*200/);
+  await expect(broken.getByRole('group', { name: 'Expected vs. actual: mismatch' })).toContainText(
+    /200.*≠.*203/,
+  );
+  await expect(safe.getByRole('group', { name: 'Expected vs. actual: match' })).toContainText(/200.*=.*200/);
   await expect(page.locator('.fork-harm')).toContainText('203');
 
-  await page.getByRole('button', { name: 'Look around at the rule’s step' }).click();
+  await page.getByRole('button', { name: 'Explore the step where the rule applies' }).click();
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
   const rules = await page.evaluate(async () => {
     await window.raftide.idle();
@@ -39,9 +41,9 @@ test('a card opens the run at its moment, by keyboard too, and both ways back re
   await open(page, '#/pd-late-save?break=R-TSO-SAVE-GUARDED');
   const cards = page.getByRole('region', { name: 'Why it broke' }).getByRole('listitem').getByRole('button');
   const shownMs = () => page.evaluate(async () => Math.round((await window.raftide.moment()).at / 1_000));
-  await expect(cards.nth(1)).toContainText(/3.004 s.*the rule’s step/);
+  await expect(cards.nth(1)).toContainText(/3.004 s.*where the rule applies/);
   await expect(page.locator('.fork-card [data-mark]')).toHaveText(['6503 ms', '4001 ms']);
-  await expect(page.locator('.lanes')).toContainText('write to etcd: 3.5 s on its way');
+  await expect(page.locator('.lanes')).toContainText('write to etcd: 3.5 s in flight');
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 
@@ -50,7 +52,7 @@ test('a card opens the run at its moment, by keyboard too, and both ways back re
   await expect(page).toHaveURL(/#\/run\//);
   await expect.poll(shownMs).toBe(3_505);
   await page.goBack();
-  await page.getByRole('button', { name: 'Look around at the rule’s step' }).click();
+  await page.getByRole('button', { name: 'Explore the step where the rule applies' }).click();
   await expect.poll(shownMs).toBe(3_004);
   await page.getByRole('button', { name: 'Back to why it broke' }).click();
   await expect(cards).toHaveCount(5);
@@ -60,12 +62,12 @@ test('a race grows step by step, is saved as SVG, and is cards on a phone', asyn
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, '#/late-heartbeat?break=R-READ-CTX-UNIQUE');
   const history = page.locator('.lanes');
-  await expect(history).toContainText('heartbeat reply: 4.0 s on its way', { timeout: 30_000 });
+  await expect(history).toContainText('heartbeat reply: 4.0 s in flight', { timeout: 30_000 });
   await expect(page.locator('.fork-notes')).toContainText('Key k is aa-t000k0000.');
   await expect(page.locator('.fork-harm')).toBeInViewport({ ratio: 1 });
   expect(await badLabels(page)).toEqual([]);
   await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Story as SVG')).toString();
+  const svg = (await save(page, 'Save Scenario as SVG')).toString();
   for (const words of ['two leaders for the keys of Region 1', 'lease: local reads', 'With the rule'])
     expect(svg).toContain(words);
   expect(svg).not.toContain(await page.locator('.fork-steps path').first().getAttribute('d'));
@@ -77,7 +79,7 @@ test('a race grows step by step, is saved as SVG, and is cards on a phone', asyn
   await page.keyboard.press('ArrowRight');
   await page.getByRole('button', { name: 'Next step' }).click();
   await expect(history.locator('.lanes-number')).toHaveText(['1', '2', '3']);
-  await expect(history).toContainText('leads Region 1, term 7');
+  await expect(history).toContainText('leader of Region 1, term 7');
 
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(history).toHaveCount(0);
@@ -95,7 +97,7 @@ test('what the person did is kept in both runs, and the next rule follows', asyn
     await window.raftide.idle();
   });
   await page.keyboard.press('b');
-  await expect(page.locator(caption)).toContainText('Nothing broke', { timeout: 30_000 });
+  await expect(page.locator(caption)).toContainText('Disabling this rule broke nothing', { timeout: 30_000 });
   await page.getByRole('button', { name: 'Next rule' }).click();
   await expect(page.locator(caption)).toContainText('Without the rule, a newer write is lost', {
     timeout: 30_000,
@@ -184,10 +186,10 @@ test('a value is no markup in the headline, in `sentence()` or in a saved pictur
   await open(page, `${link.value}?break=R-NO-EARLY-VOTE`);
   await expect(page.locator(`${caption} mark`)).toHaveText(['a read is stale'], { timeout: 30_000 });
   expect(await page.evaluate(() => window.raftide.sentence())).toBe(
-    `Without the rule, a read is stale: it finds “${value}” and not “new”.`,
+    `Without the rule, a read is stale: it returns “${value}” instead of “new”.`,
   );
   await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Story as SVG')).toString();
+  const svg = (await save(page, 'Save Scenario as SVG')).toString();
   expect(svg).toContain(`it finds “${value}”`);
   expect(svg).not.toMatch(/[\ufdd0-\ufdef]/);
 });

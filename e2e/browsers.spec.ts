@@ -104,7 +104,7 @@ async function expectFirstVisitToShareItsRun(tab: Tab): Promise<void> {
   await expect
     .poll(async () => {
       const text = await tab.evaluate(() => document.body.innerText);
-      return (answer = /Link copied|does not allow copying/.exec(text)?.[0]);
+      return (answer = /Link copied|blocked clipboard access/.exec(text)?.[0]);
     })
     .toBeDefined();
   expect(answer).toBe('Link copied');
@@ -196,7 +196,7 @@ for (const browser of BROWSERS)
         await expect.poll(() => tab.evaluate(() => location.hash)).toContain('tool=messages');
         await visit(tab, await tab.evaluate(() => location.href));
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
-        await expect.poll(() => caption(tab)).toContain('Store 3 has died');
+        await expect.poll(() => caption(tab)).toContain('Store 3 has crashed');
         expect(await problem(tab)).toBe('');
       },
     );
@@ -239,7 +239,9 @@ freshTest('the page does without what an iPhone or a page over plain http lacks 
   await open(page, '');
   await page.keyboard.press('f');
   await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(page.getByText('The browser does not allow copying; here is the link:')).toBeVisible();
+  await expect(
+    page.getByText('The browser blocked clipboard access. Copy the link from here:'),
+  ).toBeVisible();
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Copy the snippet' }).click();
   await expect(page.getByText('select the text and copy it')).toBeVisible();

@@ -41,14 +41,14 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
   );
   await ran(page);
 
-  const slider = await boxOf(page.getByRole('slider', { name: 'Round trip from the clients to Zone 5' }));
+  const slider = await boxOf(page.getByRole('slider', { name: 'Round trip from the clients to AZ 5' }));
   const y = slider.y + slider.height / 2;
   await page.mouse.move(slider.x + 12, y);
   await page.mouse.down();
   await page.mouse.move(slider.x + 12 + ((slider.width - 24) * 8) / 13, y, { steps: 5 });
   await page.mouse.up();
   await expect(sentence(page)).toHaveText(
-    'Five zones, up to 60 ms apart, hold six Regions; eight threads move money; changes go to Kafka.',
+    'Five zones, up to 60 ms apart, hold six Regions; eight threads run bank transfers; changes go to Kafka.',
   );
   await ran(page);
   await expect(page.locator('[data-curve=former] path').first()).toHaveCSS('stroke-dasharray', '6px, 4px');
@@ -95,14 +95,14 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
   const story = await momentOf(page);
 
   await button(page, 'MySQL').press('Enter');
-  await expect(page.getByText('This works only with rows of tables').first()).toBeVisible();
-  await page.getByRole('slider', { name: 'Round trip from the clients to Zone 3' }).press('End');
+  await expect(page.getByText('This requires table data').first()).toBeVisible();
+  await page.getByRole('slider', { name: 'Round trip from the clients to AZ 3' }).press('End');
   await expect(sentence(page)).toContainText('up to 300 ms apart');
   await button(page, /^At 7 s/).press('Shift+ArrowRight');
   await expect(button(page, /^At 8 s/)).toBeFocused();
   await button(page, /^At 3.8 s/).press('Delete');
   await expect(button(page, /^At 8 s.*Refused/)).toBeVisible();
-  await button(page, 'cut off').press('Enter');
+  await button(page, 'isolate').press('Enter');
   await page.getByRole('menuitem').first().press('Enter');
   await expect(button(page, /^At 8.8 s/)).toBeVisible();
   await ran(page);
@@ -124,7 +124,7 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
     'One zone holds one Region; there is no load; there is no changefeed.',
   );
   await click(page, '+ zone', 'More replicas', 'Key-value', '+ changefeed', 'Each pair…');
-  await page.getByRole('spinbutton', { name: 'Zone 1 ↔ Zone 2' }).fill('25');
+  await page.getByRole('spinbutton', { name: 'AZ 1 ↔ AZ 2' }).fill('25');
   await page.keyboard.press('Escape');
   await expect(sentence(page)).toContainText('Two zones, up to 25 ms apart');
   await ran(page);
@@ -147,14 +147,14 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   page,
 }) => {
   await open(page, '#/new');
-  const far = page.getByRole('slider', { name: 'Round trip from the clients to Zone 3' });
+  const far = page.getByRole('slider', { name: 'Round trip from the clients to AZ 3' });
   await far.fill('6');
-  await click(page, '+ reader in Zone 3');
-  await expect(page.locator('[data-toast]')).toContainText('changed the Regions’ bounds and the load');
-  await expect(sentence(page)).toContainText('eight threads move money beside one reader');
+  await click(page, '+ reader in AZ 3');
+  await expect(page.locator('[data-toast]')).toContainText('changed the Region boundaries and the load');
+  await expect(sentence(page)).toContainText('eight threads run bank transfers alongside one reader');
   const readerIn = (zone: string) =>
     page.getByRole('listitem', { name: zone }).getByRole('button', { name: /^reader a/ });
-  await readerIn('Zone 3').click();
+  await readerIn('AZ 3').click();
   const latency = page.locator('[data-figure=latency] b');
   await ran(page);
   await expect(latency).toHaveText(/^\d\d ms$/);
@@ -165,8 +165,8 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   await ran(page);
   await expect(latency).toHaveText(/^0\.\d ms$/);
   await page.getByRole('switch', { name: /bounded/ }).click();
-  await page.getByRole('combobox', { name: 'runs in' }).selectOption('Zone 2');
-  await expect(readerIn('Zone 2')).toHaveText('reader a asks the nearest replica, at most 2 s ago');
+  await page.getByRole('combobox', { name: 'runs in' }).selectOption('AZ 2');
+  await expect(readerIn('AZ 2')).toHaveText('reader a reads from the nearest replica, at most 2 s ago');
   await expect(page.getByRole('dialog', { name: 'reader a' })).toBeVisible();
   await ran(page);
   expect((await axeOn(page).analyze()).violations).toEqual([]);
@@ -175,14 +175,14 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   await button(page, 'Key-value').click({ force: true });
   await expect(page.getByText('Remove the readers first').first()).toBeVisible();
   await click(page, 'Remove reader a', 'Key-value');
-  await expect(sentence(page)).toContainText('eight threads use raw keys;');
+  await expect(sentence(page)).toContainText('eight threads use RawKV;');
 });
 
 test('cities are built with the mouse, with their replicas and leaders', async ({ page }) => {
   await open(page, '#/new');
   await page.getByLabel('Start from…').selectOption('Empty cluster');
   await click(page, '+ zone', '+ zone', '+ city');
-  await page.getByRole('combobox', { name: 'City of Zone 3' }).selectOption('City B');
+  await page.getByRole('combobox', { name: 'City of AZ 3' }).selectOption('City B');
   await click(page, 'More replicas in City A', 'More replicas in City B', 'Key-value');
   await page.getByRole('combobox', { name: 'leaders in' }).selectOption('City B');
   await page.getByRole('slider', { name: 'Round trip from the clients to City B' }).fill('8');
@@ -200,9 +200,9 @@ test('a standby’s first city is lost, and writes stop until a person switches 
   await page.getByLabel('Start from…').selectOption('A standby with a redo log');
   await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('downstream, three stores');
   await click(page, 'kill');
-  await page.getByRole('menuitem', { name: 'Lose City A' }).click({ timeout: 60_000 });
+  await page.getByRole('menuitem', { name: 'Power off City A' }).click({ timeout: 60_000 });
   await ran(page);
-  await expect(page.locator('[data-figure=gap] b')).toHaveText('not over');
+  await expect(page.locator('[data-figure=gap] b')).toHaveText('ongoing');
   await click(page, 'repair');
   await page.getByRole('menuitem', { name: /redo/ }).click({ timeout: 60_000 });
   await ran(page);
@@ -216,7 +216,7 @@ test('a story of reads opens with its readers and commands, and runs the same', 
   await chooseInMenu(page, 'Edit');
   await ran(page);
   expect(await momentOf(page)).toEqual(story);
-  await expect(button(page, 'reader far asks the nearest replica, 1.5 s ago')).toBeVisible();
+  await expect(button(page, 'reader far reads from the nearest replica, 1.5 s ago')).toBeVisible();
   await expect(button(page, 'At 6 s: let reader far read as of 5 s ago')).toBeVisible();
 });
 
@@ -241,8 +241,8 @@ test('a long preview is drawn as it comes, can be stopped, and does not hold up 
   await open(page, '#/new');
   await ran(page);
   const runForAnHour = async () => {
-    while ((await button(page, 'Run further').getAttribute('aria-disabled')) !== 'true')
-      await click(page, 'Run further');
+    while ((await button(page, 'Run longer').getAttribute('aria-disabled')) !== 'true')
+      await click(page, 'Run longer');
     await expect(page.locator('.builder-change')).toContainText(/of 3,?600.s · \d+ (s|min) left/);
   };
   await runForAnHour();

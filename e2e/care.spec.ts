@@ -90,7 +90,7 @@ test.describe('by keyboard alone', () => {
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
     await page.keyboard.press('v');
-    for (const name of ['Another action', 'Go back and try another', 'Put key=m value=other']) {
+    for (const name of ['Mitigations', 'Go back and try another', 'Put key=m value=other']) {
       await tabTo(page, page.getByRole('button', { name }).first());
       await page.keyboard.press('Enter');
       await idle(page);
@@ -121,7 +121,7 @@ test.describe('by keyboard alone', () => {
     const { leader = 1, stores = [] } = upstream(merged).find(({ id }) => id === 3) ?? {};
     const next = stores.find((store) => store !== leader) ?? 1;
     await focusByArrows(page, leaderName(3));
-    await chooseByKeys(page, `Move leader of Region 3 to store ${next}`);
+    await chooseByKeys(page, `Transfer leader of Region 3 to store ${next}`);
     await forward('the chosen leader', (frame) =>
       upstream(frame).some((row) => row.id === 3 && row.leader === next),
     );
@@ -140,7 +140,7 @@ test.describe('by keyboard alone', () => {
     await typeIntoPalette(page, 'Resume store-3');
     await forward('it goes on', health('store-3', 'up'));
 
-    await typeIntoPalette(page, 'Cut off zone 1');
+    await typeIntoPalette(page, 'Isolate AZ 1');
     await forward('a fault', (frame) => frame.faults.length === 1);
     await page.keyboard.press('c');
     await tabTo(page, page.getByRole('button', { name: 'Heal' }));
@@ -202,11 +202,11 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.press('d');
     await idle(page);
-    await expect(page.getByRole('log', { name: 'Answers of the cluster' })).toContainText('ok, version');
+    await expect(page.getByRole('log', { name: 'Responses' })).toContainText('ok, version');
 
     // Dialogs that have a key, and those that have a button.
     for (const [key, title] of [
-      ['?', 'The picture and the keys'],
+      ['?', 'Legend and keyboard shortcuts'],
       ['h', 'Glossary'],
     ] as const) {
       await page.keyboard.press(key);
@@ -239,13 +239,13 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.type('R-SORT');
     await tabTo(page, page.getByRole('switch', { name: 'R-SORT', exact: true }));
     await page.keyboard.press('Space');
-    await expect(page.getByRole('button', { name: /1 switched off/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /1 disabled/ })).toBeVisible();
     await idle(page);
     await expect(page.getByRole('switch', { name: 'R-SORT', exact: true })).toBeFocused();
 
     // Another story.
     await page.keyboard.press('g');
-    await expect(page.getByRole('searchbox', { name: 'Find a story' })).toBeFocused();
+    await expect(page.getByRole('searchbox', { name: 'Find a scenario' })).toBeFocused();
     await page.keyboard.type('owner');
     await tabTo(page, dialog(page).getByRole('button', { name: /owner/i }).first());
     await page.keyboard.press('Enter');
@@ -264,7 +264,7 @@ test('a screen reader hears who leads, what was done, and what is violated', asy
   const polite = page.locator('[data-live=polite]');
   await seek(page, 0);
   await seek(page, 1.5);
-  await expect(polite).toContainText(/Store \d leads Region \d/);
+  await expect(polite).toContainText(/Store \d is now the leader of Region \d/);
   expect(await act(page, 'put key=z value=1')).toBe('');
   await expect(polite).toContainText('put key=z');
   await page.evaluate(() => window.raftide.runUntil('violation'));

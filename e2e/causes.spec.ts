@@ -58,13 +58,13 @@ test('a visitor’s own stalled disks open a log, and it closes when they are he
   for (const store of [2, 3])
     expect(await act(page, `fault id=d${store} fault=stall-disk process=store-${store}`)).toBe('');
   await seek(page, '2.8s');
-  await expect(marks(page).filter({ hasText: 'disk stalls' })).toHaveCount(2);
+  await expect(marks(page).filter({ hasText: 'disk stalled' })).toHaveCount(2);
   await expect(page.locator('.log-entries')).toHaveCount(3);
   await expect(page.locator('.log-entry[data-state=memory]').first()).toBeVisible();
   for (const store of [2, 3]) expect(await act(page, `heal id=d${store}`)).toBe('');
   await seek(page, '5.5s');
   // A store's slow score takes much longer to fall than to rise.
-  await expect(marks(page).filter({ hasNotText: /slow score|keeps leaders off/ })).toHaveCount(0);
+  await expect(marks(page).filter({ hasNotText: /slow score|leaders evicted/ })).toHaveCount(0);
 });
 
 test('the mouse opens and closes the log of any Region', async ({ page }) => {
@@ -89,7 +89,7 @@ test('a log opens among bins, and an idle one says where it ends @full', async (
 
 test('the line of a stuck tide ends at a lock in another Region', async ({ page }) => {
   await open(page, '#/one-lock-holds-all?t=6s');
-  await expect(cell(page, 4, 1)).toHaveAccessibleDescription('lock of “x”: held for 3.8 s');
+  await expect(cell(page, 4, 1)).toHaveAccessibleDescription('lock on “x”: held for 3.8 s');
   await expect(page.locator('.stage-target')).toContainText('; the apply worker on store 1 is stalled');
 });
 
@@ -120,8 +120,8 @@ test('a wrong read in a visitor’s own run has a receipt, and none before it ha
   await page.keyboard.press('b');
   await page.locator('.fork-harm').click();
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
-  const receipt = page.getByRole('group', { name: 'Receipt: wrong' });
-  await expect(receipt).toContainText(/told OK a=new.*≠.*a=old/);
+  const receipt = page.getByRole('group', { name: 'Expected vs. actual: mismatch' });
+  await expect(receipt).toContainText(/acknowledged a=new.*≠.*a=old/);
   await seek(page, '3s');
   await expect(receipt).toHaveCount(0);
 });
@@ -154,7 +154,7 @@ test('a slow score is shown after a long stall, and not after a short one', asyn
   await open(page, '#/slow-disk-evicted?t=3.3s');
   await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(1);
   await open(page, '#/one-write?t=3.3s');
-  await expect(marks(page).filter({ hasText: 'disk stalls' })).toHaveCount(2);
+  await expect(marks(page).filter({ hasText: 'disk stalled' })).toHaveCount(2);
   await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(0);
 });
 
@@ -171,7 +171,7 @@ test('messages wait behind a cut, and after a long one the links are seen to rec
   await openAt(page, 'a-store-dies', '0.1s');
   expect(await act(page, 'fault id=cut fault=partition-az az=az-2')).toBe('');
   await seek(page, '0.4s');
-  await expect(page.locator('.stage').getByText(/\d+ messages wait/)).toBeVisible();
+  await expect(page.locator('.stage').getByText(/\d+ messages queued/)).toBeVisible();
   await seek(page, '3.45s');
   expect(await act(page, 'heal id=cut')).toBe('');
   await seek(page, '3.451s');

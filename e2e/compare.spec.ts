@@ -7,7 +7,7 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
   await openAt(page, 'rawkv-case-3-3-transfer', '0.5s');
   await page.keyboard.press('v');
   const variant = page.getByRole('tabpanel', { name: 'What if?' });
-  await variant.getByLabel('What the variant does differently').selectOption('set');
+  await variant.getByLabel('What changes in the variant').selectOption('set');
   await variant.getByRole('combobox', { name: 'Setting' }).focus();
   await page.keyboard.type('config.net.crossAzUs=9000');
   await page.keyboard.press('Enter');
@@ -20,8 +20,8 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
     /^The variant is worse in 3 of 3 pairs of runs: .*writes (usually )?take/,
   );
   await expect(variant.locator('[data-result]')).toHaveText([
-    /^OK · \d+ checks held$/,
-    /^OK · \d+ checks held$/,
+    /^OK · \d+ checks passed$/,
+    /^OK · \d+ checks passed$/,
   ]);
   expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
 
@@ -41,11 +41,11 @@ test('what cannot be is said at once, and Cancel ends the work', async ({ page }
   await openAt(page, 'first-light', '2s');
   const variant = await openTool(page, 'Another setting or rule');
   await expect(variant.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
-  await variant.getByLabel('What the variant does differently').selectOption('set');
+  await variant.getByLabel('What changes in the variant').selectOption('set');
   await variant.getByRole('combobox', { name: 'Setting' }).fill('config.nonsense=1');
   await variant.getByRole('button', { name: 'Add' }).click();
   await expect(variant.getByRole('alert')).toContainText('config.nonsense');
-  await variant.getByLabel('What the variant does differently').selectOption('off');
+  await variant.getByLabel('What changes in the variant').selectOption('off');
   await variant.getByRole('button', { name: 'Add' }).click();
   await variant.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(variant.getByRole('button', { name: 'Cancel' })).toBeVisible();
@@ -64,7 +64,7 @@ test('one click runs the example, which outlasts a closed dock, fits it, and fol
   await page.getByRole('button', { name: 'Tools', exact: true }).click();
   await expect(tool).toHaveCount(0);
   await page.keyboard.press('v');
-  await expect(tool.locator('[data-effects]')).toContainText(/worse.*writes usually take/, {
+  await expect(tool.locator('[data-effects]')).toContainText(/worse.*writes typically take/, {
     timeout: 60_000,
   });
   const heads = tool.getByRole('columnheader');
@@ -77,7 +77,7 @@ test('one click runs the example, which outlasts a closed dock, fits it, and fol
     /^[23]\d ms/,
   ]);
 
-  await tool.getByLabel('What the variant does differently').selectOption('seed');
+  await tool.getByLabel('What changes in the variant').selectOption('seed');
   const seed = tool.getByRole('textbox', { name: 'Seed' });
   await seed.fill('many');
   await seed.press('Enter');

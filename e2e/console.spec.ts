@@ -6,7 +6,7 @@ import { expect, openAt, openTool, test } from './helpers.ts';
 async function openConsole(page: Page) {
   await openTool(page, 'Console');
   const line = page.getByRole('textbox', { name: 'Operation to send' });
-  const answers = page.getByRole('log', { name: 'Answers of the cluster' });
+  const answers = page.getByRole('log', { name: 'Responses' });
   const type = async (words: string) => {
     await line.fill(words);
     await line.press('Enter');
@@ -32,7 +32,7 @@ test('keys are put, read, swapped and deleted by hand, and the cluster answers',
 
   await line.fill('putt key=a');
   await line.press('Enter');
-  await expect(page.getByRole('alert').first()).toContainText('putt is not an operation on keys');
+  await expect(page.getByRole('alert').first()).toContainText('putt is not a key-value operation');
   await line.press('ArrowUp');
   await expect(line).toHaveValue('put key=hand value=x store=9');
   await line.press('ArrowUp');
@@ -62,7 +62,7 @@ test('the example runs once for a double click, and leaves a paused run paused',
   await answers.getByRole('button', { name: /^Write a key/ }).dblclick();
   await expect(answers.getByRole('button')).toHaveText([/ok, version/, /"v1", version/, /NotLeader/]);
   await expect(answers.getByRole('button').first()).toBeInViewport({ ratio: 1 });
-  await expect(page.locator('[data-caption]')).toContainText('The answer: NotLeader');
+  await expect(page.locator('[data-caption]')).toContainText('Result: NotLeader');
   expect(await page.evaluate(async () => (await window.raftide.moment()).playing)).toBe(false);
 });
 

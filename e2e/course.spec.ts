@@ -74,13 +74,13 @@ test('a write waits for two stalled disks, and is told in slow motion too', asyn
 test('Basics draws an election in its first scene, and nothing before it is taught', async ({ page }) => {
   const picture = page.locator('.lesson-picture');
   for (const [step, stop, pointed, absent] of [
-    [2, 3, [/finds a=3 and not a=4/], /term/],
+    [2, 3, [/returns a=3 instead of a=4/], /term/],
     [3, 1, ['I am alive'], /term|timer|Region/],
     [3, 2, ['0.68 s', '0.37 s'], /term/],
     [3, 4, [/2 of 3 votes/], /Region/],
     [3, 5, [/follower term 7.*a=2 caught up/], /missing/],
     [4, 2, ['No: my log is newer', 'No: my log is newer'], /Yes/],
-    [4, 3, [/finds a=first and not a=second/], /a=second\s+on disk/],
+    [4, 3, [/returns a=first instead of a=second/], /a=second\s+on disk/],
     [5, 3, [/store 1/], /\d\/s|PD/],
   ] as const) {
     await page.goto(`./#/design/basics/${step}?stop=${stop}`);

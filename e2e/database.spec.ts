@@ -17,7 +17,7 @@ test('SQLite is fetched when a database is inspected, and its answers follow the
   await seek(page, '9s');
   await expect(box.getByRole('cell', { name: /^40\d\d$|^39\d\d$/ })).toBeVisible();
 
-  const query = box.getByRole('textbox', { name: 'Query in SQL' });
+  const query = box.getByRole('textbox', { name: 'SQL query' });
   // Two columns of one name must leave no cell behind in the next answer.
   await query.fill('SELECT 7 AS a, 8 AS a');
   await query.press('Enter');

@@ -7,7 +7,7 @@ test('a selection narrows Log and Messages to it, and a chip shows everything ag
   const others = lines.filter({ hasText: /Region [13-6]\b/ });
   await expect(others.first()).toBeAttached();
   await thing(page, leaderName(2)).click();
-  const own = page.getByRole('group', { name: 'What is listed' }).getByRole('button', { name: 'Region 2' });
+  const own = page.getByRole('group', { name: 'Filter' }).getByRole('button', { name: 'Region 2' });
   await expect(own).toHaveAttribute('aria-pressed', 'true');
   await expect(others).toHaveCount(0);
   await expect(lines.filter({ hasText: 'Region 2' }).first()).toBeAttached();

@@ -4,7 +4,7 @@ import { expect, freshTest, open, openAt, test } from './helpers.ts';
 // `tests/narration/designs.test.ts` checks each design's result.
 test('two clicks open a design, which ends beside its baseline', async ({ page }) => {
   await open(page, '#/a-store-dies?t=1s');
-  await page.getByRole('button', { name: 'Lessons and stories', exact: true }).click();
+  await page.getByRole('button', { name: 'Lessons and scenarios', exact: true }).click();
   await page.locator('li[data-design=rawkv-cdc] .design-opener').click();
   await expect(page).not.toHaveURL(/a-store-dies/);
   await page.evaluate(async () => {
@@ -12,7 +12,7 @@ test('two clicks open a design, which ends beside its baseline', async ({ page }
     await window.raftide.seek('60s');
     await window.raftide.idle();
   });
-  await expect(page.locator('.story-ending')).toContainText(/meets the goal of under 10\s%/);
+  await expect(page.locator('.story-ending')).toContainText(/meets the goal of under 10%/);
   await expect(page.locator('table[data-design=rawkv-cdc] tbody tr')).toHaveCount(3);
 });
 
@@ -39,7 +39,7 @@ freshTest(
 test('after a recovery, another method starts where that one did', async ({ page }) => {
   await openAt(page, 'dr-undo', '60s');
   await page.locator('[data-verb=flashback]').click();
-  await expect(page.getByText(/went back to/)).toBeVisible();
+  await expect(page.getByText(/rewound to/)).toBeVisible();
   const recoveries = async () =>
     (await page.evaluate(() => window.raftide.commands())).filter(({ action }) =>
       action.startsWith('recover'),

@@ -55,7 +55,7 @@ test('with the dock open a cell has its term, commit index and timer, and a card
 test('Servers has the cards of each zone, of the second cluster and of the links', async ({ page }) => {
   await openAt(page, 'first-light', '6s');
   const servers = await openTool(page, 'Servers');
-  const zone = servers.getByRole('region', { name: 'Zone 1' });
+  const zone = servers.getByRole('region', { name: 'AZ 1' });
   const store = zone.getByRole('button', { name: /^store 1, up/ });
   await expect(store).toContainText(/raft log \d+ · apply \d+ · cdc \d+.*fsync/);
   await expect(zone.getByRole('button', { name: /^capture-a, up/ })).toContainText('Replicating');
@@ -64,13 +64,13 @@ test('Servers has the cards of each zone, of the second cluster and of the links
     servers.getByRole('button', { name: /^pd-\d, up/ }).filter({ hasText: /owner capture [AB]/ }),
   ).toHaveCount(1);
   await expect(servers.getByRole('button', { name: /downstream cluster/i })).toBeAttached();
-  const link = servers.getByRole('button', { name: /^link Zone 1 to Zone 2/ });
+  const link = servers.getByRole('button', { name: /^link AZ 1 to AZ 2/ });
   await expect(link).toContainText(/messages\/s.*\$[\d.,]+\/month/);
 
   await store.click();
   await expect(inspector(page).getByRole('heading').first()).toHaveText('Store 1');
   await expect(thing(page, /^store 1$/)).toHaveAttribute('aria-pressed', 'true');
-  await choose(page, link, 'Cut the link zone 1 – zone 2');
+  await choose(page, link, 'Partition AZ 1 – AZ 2');
   await until(page, 'the cut', ({ faults }) => faults.length === 1);
   await expect(link).toHaveAccessibleName(/, cut$/);
 });
@@ -79,7 +79,7 @@ test('a click on the chart’s title adds curves, or shows the whole run', async
   await openAt(page, 'first-light', '20s');
   const plain = await chartOf(page);
   await page.getByRole('button', { name: 'Write latency' }).click();
-  const card = page.getByRole('dialog', { name: 'Curves of the chart' });
+  const card = page.getByRole('dialog', { name: 'Chart series' });
   for (const name of [
     'write p50',
     'write p99',
@@ -101,7 +101,7 @@ test('a variant’s curves are drawn into the chart, until it is removed', async
   await openAt(page, 'first-light', '2s');
   const variant = await openTool(page, 'Another setting or rule');
   const plain = await chartOf(page);
-  await variant.getByLabel('What the variant does differently').selectOption('set');
+  await variant.getByLabel('What changes in the variant').selectOption('set');
   await variant.getByRole('combobox', { name: 'Setting' }).fill('config.net.crossAzUs=9000');
   await variant.getByRole('button', { name: 'Add' }).click();
   await variant.getByLabel('Up to').fill('2s');
@@ -115,11 +115,11 @@ test('a variant’s curves are drawn into the chart, until it is removed', async
 test('the tide stands beside a subject’s picture, and the stage beside the board of views @full', async ({
   page,
 }) => {
-  const shows = page.getByRole('group', { name: 'What the stage shows' });
+  const shows = page.getByRole('group', { name: 'What the cluster diagram shows' });
   const tide = page.locator('[data-view=tide]');
   for (const [story, plain, own] of [
-    ['mq-consumer', 'Tide', 'Picture'],
-    ['ckpt-slow-view', 'Stage', 'Board'],
+    ['mq-consumer', 'Resolved ts', 'Picture'],
+    ['ckpt-slow-view', 'Cluster', 'Overview'],
   ] as const) {
     await page.goto('about:blank');
     await openAt(page, story, '2s');
@@ -138,7 +138,7 @@ test('the first tab is the verdict with the number of alerts, and Checks lists t
 }) => {
   await openAt(page, 'alerts-fire', '1s');
   const verdict = page.getByRole('tab').first();
-  await expect(verdict).toHaveAccessibleName(/^Checks: OK · \d+ checks held$/);
+  await expect(verdict).toHaveAccessibleName(/^Checks: OK · \d+ checks passed$/);
   await until(page, 'an alert', ({ alerts }) => alerts.length > 0, 30, 2);
   await expect(verdict).toHaveAccessibleName(/\d+ alerts?$/);
   await verdict.click();
@@ -148,7 +148,7 @@ test('the first tab is the verdict with the number of alerts, and Checks lists t
 
 test('the inspector lists every setting that differs from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.5s');
-  await chooseInTimers(page, 'What the timers are');
+  await chooseInTimers(page, 'About the timeouts');
   await page
     .locator('[data-view=timers]')
     .getByText(/^All \d+ settings that differ/)

@@ -41,7 +41,7 @@ test('the mouse alone leads from a stuck checkpoint to the crash behind it', asy
   await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
   const cause = inspector(page).locator('[data-blame]');
   await expect(cause).toContainText('waiting for an election: store 3 is down.');
-  await cause.getByRole('button', { name: 'the story’s action at 3.750 s: kill store 3' }).click();
+  await cause.getByRole('button', { name: 'the scripted action at 3.750 s: kill store 3' }).click();
   await expect(page.locator('.story-time')).toContainText('3.750 s');
 });
 
@@ -78,7 +78,7 @@ test('the inspector has the whole dock, and stands beside another tool only with
   await page.getByRole('button', { name: 'Clear selection' }).click();
   await expect(inspector(page)).toHaveCount(0);
   expect(await width()).toBe(whole);
-  const timers = await openTool(page, 'Timers');
+  const timers = await openTool(page, 'Timeouts');
   await expect(timers.getByRole('row', { name: /Election timeout/ })).toBeInViewport();
 });
 
@@ -111,7 +111,7 @@ test('the log and the inspector name a peer by its store', async ({ page }) => {
   await open(page, '#/a-store-dies?t=5s&tool=log&sel=region:6');
   await expect(page.getByRole('log')).toContainText('store 2 follows store 1 in term 7');
   await expect(inspector(page)).toContainText('for store 1 in term 7');
-  await page.getByRole('searchbox', { name: 'Filter by words' }).fill('votes for');
+  await page.getByRole('searchbox', { name: 'Filter by text' }).fill('votes for');
   await expect(page.getByRole('log')).toContainText('store 2 votes for store 1 in term 7');
 });
 

@@ -76,7 +76,7 @@ test('a follower has nowhere to go where every store has a replica, and says why
       await expect(page.locator('[data-possible="false"]')).toHaveCount(2);
     },
   );
-  await expect(page.getByText(/it has a replica already/).first()).toBeVisible();
+  await expect(page.getByText(/already has a replica/).first()).toBeVisible();
 });
 
 test('a stroke from zone to zone cuts their link, and a zone pulled down by its name goes down', async ({
@@ -89,14 +89,14 @@ test('a stroke from zone to zone cuts their link, and a zone pulled down by its 
       .locator('.stage-band')
       .nth(zone - 1)
       .boundingBox();
-    if (box === null) throw new Error(`no zone ${zone}`);
+    if (box === null) throw new Error(`no AZ ${zone}`);
     return { x: box.x + 3, y: box.y + box.height / 2 };
   };
   await drag(page, await edgeOf(1), await edgeOf(2));
   await expect
     .poll(async () => (await frameOf(page)).faults.map((fault) => fault.id))
     .toEqual(['cut-az-1-az-2']);
-  const header = await middle(thing(page, /^Zone 2/));
+  const header = await middle(thing(page, /^AZ 2/));
   await drag(page, header, { x: header.x, y: header.y + 20 });
   const health = async () =>
     (await frameOf(page)).processes.filter((row) => row.az === 'az-2').map((row) => row.health);
@@ -105,7 +105,7 @@ test('a stroke from zone to zone cuts their link, and a zone pulled down by its 
   await expect.poll(async () => [...new Set(await health())]).toEqual(['down']);
   // With a member of PD down the stage has a row more.
   await expect(thing(page, /^pd-2, down/)).toBeVisible();
-  const moved = await middle(thing(page, /^Zone 2/));
+  const moved = await middle(thing(page, /^AZ 2/));
   await drag(page, moved, { x: moved.x, y: moved.y - 60 });
   await expect.poll(health).not.toContain('down');
 });

@@ -122,7 +122,7 @@ test("an action is answered with its own sentence, though the script's next comm
   expect((await demo.raftide.moment()).at).toBeGreaterThan(8_000_000);
   expect(await demo.sentence()).toBe(sentence);
   // The script moved a leader at 8 s, which is no step of the capture's death.
-  await expect(page.locator('.story-steps')).toContainText('its lease runs out');
+  await expect(page.locator('.story-steps')).toContainText('its lease expires');
   await expect(page.locator('.story-steps')).not.toContainText('times out');
   await demo.seek('16.1s');
   expect(await demo.sentence()).toMatch(/^The script /);

@@ -23,7 +23,7 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
     'Five designs',
     'Real bugs',
     'Cluster builder',
-    'Layouts',
+    'Topologies',
   ]);
   for (const size of SIZES.toReversed()) {
     await page.setViewportSize(size);

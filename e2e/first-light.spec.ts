@@ -80,7 +80,7 @@ test(
     await choose(
       page,
       thing(page, new RegExp(`^Region ${REGION}, store ${target}, follower`)),
-      `Move leader of Region ${REGION} to store ${target}`,
+      `Transfer leader of Region ${REGION} to store ${target}`,
     );
     await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
     await expect(thing(page, leaderName(REGION, target))).toBeVisible();
@@ -127,7 +127,7 @@ test('the same by keyboard alone @full', async ({ page }) => {
 
   // From the palette, by words.
   const target = followerOf(await frameOf(page), REGION);
-  await typeIntoPalette(page, `Move leader of Region ${REGION} to store ${target}`);
+  await typeIntoPalette(page, `Transfer leader of Region ${REGION} to store ${target}`);
   await advanceUntil(page, (frame) => leaderOf(frame, REGION) === target);
   await expect(thing(page, leaderName(REGION, target))).toBeVisible();
 

@@ -19,7 +19,7 @@ test(
 );
 
 for (const [locale, sentence] of [
-  ['en-GB', 'A TiKV database in three zones, copied live to a second cluster.'],
+  ['en-GB', 'A TiKV database in three availability zones, replicated to a second cluster.'],
   ['zh-CN', '一个 TiKV 数据库，分布在三个可用区，实时同步到第二个集群。'],
 ] as const) {
   test.describe(locale, () => {

@@ -13,7 +13,7 @@ test('one button opens the flow of a click on a laptop, and an arrow leads to it
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openAt(page, 'a-store-dies', '2s');
-  await page.getByRole('button', { name: /^Move leader/ }).click();
+  await page.getByRole('button', { name: /^Transfer leader/ }).click();
   await page.locator('[data-flow-offer]').click();
   await seek(page, '2.5s');
   await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
@@ -85,7 +85,7 @@ test('all messages leave as Mermaid, with only the kinds that are shown', async 
     await page.keyboard.press('Escape');
     return source;
   };
-  await expect(page.getByText('Asking the engine')).toBeHidden();
+  await expect(page.getByText('Loading …')).toBeHidden();
   expect(await copy()).toMatch(/^sequenceDiagram\n[^]*store_\d->>store_\d: .*\(Msg/);
   await page.getByRole('button', { name: 'Kinds' }).click();
   await page.getByRole('checkbox', { name: /^raft/i }).uncheck();
@@ -105,10 +105,10 @@ test('a link opens the flow of a story’s own command, which scrolls on a phone
 test('on a phone the button of the flow leaves a step the room for its time', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'a-store-dies', '2s');
-  await page.getByRole('button', { name: /^Move leader/ }).click();
+  await page.getByRole('button', { name: /^Transfer leader/ }).click();
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '2.008s');
-  await expect(page.locator('.story-steps p')).toContainText('it takes fresh timestamps');
+  await expect(page.locator('.story-steps p')).toContainText('it flushes its TSO cache');
   await expect(page.locator('.story-steps p b')).toBeInViewport({ ratio: 0.8 });
   await page.locator('[data-flow-offer]').click();
   await expect(arrow(page, /campaign now$/)).toBeAttached();

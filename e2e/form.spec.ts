@@ -106,7 +106,7 @@ for (const [inLocale, locale, width, height] of [
       await expect(note).toContainText('slow score');
       await pause(page);
       await seek(page, '10s');
-      await expect(note).toContainText(/has found store 1 slow|过慢/);
+      await expect(note).toContainText(/detected that store 1 is slow|过慢/);
       expect(upstream(await frameOf(page)).map(({ leader }) => leader)).not.toContain(1);
     });
 
@@ -157,10 +157,10 @@ test('the builder searches all actions, and a flag opens the form', async ({ pag
   await page.locator('[cmdk-input]').fill('slow link');
   await page.keyboard.press('Enter');
   await apply(page, '200');
-  await page.getByRole('button', { name: /^At .*zone 1.*zone 2.*200/ }).click();
+  await page.getByRole('button', { name: /^At .*AZ 1.*AZ 2.*200/ }).click();
   await item(page, /^Edit/).click();
   await apply(page, '50');
-  await expect(page.getByRole('button', { name: /^At .*zone 1.*zone 2.*50/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^At .*AZ 1.*AZ 2.*50/ })).toBeVisible();
   await expect.poll(() => commands(page)).toMatch(/^fault [^;]*addUs=50000$/);
 });
 

@@ -32,7 +32,7 @@ for (const [story, verb] of partOf(
     await page.locator(`[data-verb=${verb}], [data-more-verb=${verb}]`).click();
     const undo = page.getByTitle('Undo (Ctrl Z)', { exact: true });
     await expect(undo).toBeEnabled();
-    if (story === 'dr-undo') await expect(page.getByText(/went back to 4\.9 s/)).toBeVisible();
+    if (story === 'dr-undo') await expect(page.getByText(/rewound to 4\.9 s/)).toBeVisible();
     await skip(page, 6);
     await expect(sentence(page)).toHaveText(/^You (split|merged|moved|killed) .*\. .*\d m?s/);
 
@@ -62,7 +62,7 @@ test('Keep running plays on, and is no change of the visitor’s', async ({ page
   await openAt(page, 'hlc-split', '5s');
   await page.getByRole('button', { name: 'Keep running' }).click();
   await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(5_000_000);
-  await expect(sentence(page)).toHaveText(/^The run goes on/);
+  await expect(sentence(page)).toHaveText(/^The run is continuing/);
 });
 
 for (const width of partOf([390, 1440]))
@@ -83,7 +83,7 @@ for (const width of partOf([390, 1440]))
       ['process:pd-1', 'Restart', ''],
       ['store:1', 'Freeze', 'store-1 paused'],
       ['store:1', 'Resume', ''],
-      ['az:az-2', 'Cut off', 'cut-az-2'],
+      ['az:az-2', 'Isolate', 'cut-az-2'],
       ['az:az-2', 'Reconnect', ''],
       ['changefeed:cf-1', 'Slow down', 'slow-r-store-101'],
       ['changefeed:cf-1', 'Speed up', ''],
@@ -113,7 +113,7 @@ test('Production stops where the last command has shown its cost, and Fast comes
   await chooseInTimers(page, 'Production');
   await expect(page.locator('.stage-target')).toContainText('RawKV adds 3.0 s', { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(100_000_000);
-  await chooseInTimers(page, 'Fast');
+  await chooseInTimers(page, 'Shortened');
   await expect(page.locator('.stage-target')).toContainText('it has every write');
   expect(await momentOf(page)).toEqual(fast);
 });

@@ -5,10 +5,10 @@ import { act, chooseInTimers, copiedBy, copyLink, expect, open, openAt, test } f
 test('the gallery opens on its search, which gives one ranked list', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
   await page.keyboard.press('g');
-  const gallery = page.getByRole('dialog', { name: 'Stories' });
-  const search = gallery.getByRole('searchbox', { name: 'Find a story' });
+  const gallery = page.getByRole('dialog', { name: 'Scenarios' });
+  const search = gallery.getByRole('searchbox', { name: 'Find a scenario' });
   await expect(search).toBeFocused();
-  await expect(gallery.getByRole('link', { name: 'Begin the course' })).toBeVisible();
+  await expect(gallery.getByRole('link', { name: 'Start the course' })).toBeVisible();
   await search.fill('Kafka');
   await expect(
     gallery.getByRole('button', { name: /^Kafka sink: duplicates.*Beginner · \d+ s$/ }),
@@ -16,7 +16,7 @@ test('the gallery opens on its search, which gives one ranked list', async ({ pa
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   await search.fill('zzz');
-  await expect(gallery.getByRole('status')).toHaveText('0 stories');
+  await expect(gallery.getByRole('status')).toHaveText('0 scenarios');
   await search.fill('rolling restart');
   await expect(gallery.getByText(/an action rollingRestart/)).toBeVisible();
   await search.fill('tikv#12573');
@@ -31,14 +31,14 @@ test('the gallery opens on its search, which gives one ranked list', async ({ pa
 test('the list shows one topic, the real bugs or the stories of a design', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
   await page.keyboard.press('g');
-  const gallery = page.getByRole('dialog', { name: 'Stories' });
+  const gallery = page.getByRole('dialog', { name: 'Scenarios' });
   const rows = gallery.locator('[data-story]');
   await expect(rows.first()).toContainText('loses one of its stores');
   await gallery.getByRole('button', { name: /^Real bugs/ }).click();
   await expect(rows.first()).toContainText(/[a-z]#\d+/);
   // Rows out of view are not drawn.
   await expect(rows.last().locator('figure')).toHaveCount(0);
-  await gallery.getByRole('button', { name: 'Its stories: Undo recovery' }).click();
+  await gallery.getByRole('button', { name: 'Related scenarios: Undo recovery' }).click();
   await expect(rows).toHaveCount(PUBLISHED_DESIGNS.undo.stories.length);
   await expect(rows.first()).toHaveAttribute('data-story', 'dr-undo');
   await expect(rows.first()).toBeInViewport();
@@ -72,7 +72,7 @@ test('a real bug opens on its broken run, names its report, and leads to its fix
 
   await button(/^Real bugs/).click();
   await page.locator('[data-story=stuck-quorum]').click();
-  await expect(page.getByRole('note')).toContainText('no broken run here: the report is still open');
+  await expect(page.getByRole('note')).toContainText('no failing run for this bug: the issue is still open');
   await button('Next bug').click();
   await expect(report('tiflow#9582')).toBeVisible();
 
@@ -88,7 +88,7 @@ test('a real bug opens on its broken run, names its report, and leads to its fix
   await page.keyboard.press('Escape');
   await act(page, 'put key=z value=1');
   await page.keyboard.press('b');
-  await expect(button('Back to the story')).toBeVisible();
+  await expect(button('Back to the scenario')).toBeVisible();
 });
 
 test('two clicks open each design, and the header names its source @full', async ({ page }) => {
@@ -107,7 +107,7 @@ test('on a phone the header has Stories, and the search is in view above the car
   await openAt(page, 'first-light', '0.1s');
   await page.getByRole('banner').getByRole('button', { name: 'Lessons' }).click();
   await expect(page.getByRole('searchbox')).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('searchbox')).toHaveAttribute('placeholder', /^Search \d+ stories$/);
+  await expect(page.getByRole('searchbox')).toHaveAttribute('placeholder', /^Search \d+ scenarios$/);
   const cards = page.locator('[data-design]');
   const [first, second] = [await cards.nth(0).boundingBox(), await cards.nth(1).boundingBox()];
   expect(second?.x).toBe(first?.x);
@@ -126,8 +126,8 @@ test('the palette finds stories as the gallery does', async ({ page }) => {
 
 test('the timers switch leads to the settings that differ from production', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
-  await expect(page.getByRole('button', { name: 'Fast timers' })).toBeVisible();
-  await chooseInTimers(page, 'What the timers are');
+  await expect(page.getByRole('button', { name: 'Shortened timeouts' })).toBeVisible();
+  await chooseInTimers(page, 'About the timeouts');
   await page
     .locator('[data-view=timers]')
     .getByText(/^All \d+ settings that differ from production$/)

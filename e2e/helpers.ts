@@ -122,9 +122,9 @@ export const TAB_NAMES = [
 const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
   Servers: ['Inspector', 'servers'],
   Heatmap: ['Inspector', 'heat'],
-  Timers: ['Inspector', 'timers'],
+  Timeouts: ['Inspector', 'timers'],
   'Another setting or rule': ['What if?', 'variant'],
-  'A range of a setting': ['What if?', 'range'],
+  'A range of values': ['What if?', 'range'],
 };
 
 /** The names of all tabs and views that `openTool` can open. */
@@ -185,12 +185,12 @@ export async function chooseInMenu(page: Page, name: string): Promise<void> {
 /** Presses a button in the card of the run's timers. */
 export async function chooseInTimers(page: Page, name: string): Promise<void> {
   await page.locator('button[data-timers]:visible').click();
-  await page.getByRole('dialog', { name: 'Timers' }).getByRole('button', { name }).click();
+  await page.getByRole('dialog', { name: 'Timeouts' }).getByRole('button', { name }).click();
 }
 
 /** Opens the trade-off screen with the setting and range that its form proposes. */
 export async function openTradeOff(page: Page): Promise<void> {
-  await (await openTool(page, 'A range of a setting')).getByRole('button', { name: 'Run' }).click();
+  await (await openTool(page, 'A range of values')).getByRole('button', { name: 'Run' }).click();
 }
 
 /** Right-clicks a thing and chooses from its menu. */
@@ -207,7 +207,7 @@ export async function expectAnnounced(page: Page, words: string): Promise<void> 
   // A selection narrows the log.
   const everything = log.getByRole('button', { name: 'Whole cluster', exact: true });
   if ((await everything.count()) > 0) await everything.click();
-  await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
+  await page.getByRole('searchbox', { name: 'Filter by text' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
     page.getByRole('button', { name: new RegExp(`^${RegExp.escape(flagged)}, at `) }).first(),

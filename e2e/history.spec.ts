@@ -69,7 +69,7 @@ freshTest(
     await expect(page).not.toHaveURL(/edit/);
     await page.goBack();
     await button(page, 'More Regions').click();
-    await button(page, 'Run less far').click();
+    await button(page, 'Run shorter').click();
     await reload(page);
     await expect(regions).toContainText('eight Regions');
     await expect(page.locator('.builder-foot output')).toHaveText('5 s');
@@ -141,7 +141,7 @@ test('Enter in the palette does what was typed, or nothing', async ({ page }) =>
   for (const text of ['restart store 1', 'restart capture a', 'redo']) {
     await typed(page, text);
     await expect(page.locator('[cmdk-item][data-selected=true]')).toContainText(
-      /would change nothing|nothing to redo/,
+      /would have no effect|nothing to redo/,
     );
     await page.keyboard.press('Escape');
     await expect(page.locator('[data-verb=kill]')).toBeFocused();

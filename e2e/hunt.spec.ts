@@ -49,8 +49,8 @@ freshTest(
     await expect(page.locator('.hunt-dots [data-outcome=failed]')).toHaveCount(1);
     await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
     await expect(page.locator('.hunt-picture :is(.receipt, .subject-frame > *)').first()).toBeVisible();
-    await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
-    const future = button(page, /^From 0\.000 s, \d+ of 12 futures fail/);
+    await expect(screen(page)).toContainText('With the rule enabled, the same steps do not fail.');
+    const future = button(page, /^From 0\.000 s, \d+ of 12 continuations fail/);
     await expect(future).toBeVisible(LONG);
     await page.keyboard.press('Escape');
     await expect(screen(page)).toHaveAttribute('data-phase', 'done');
@@ -79,11 +79,11 @@ freshTest(
   async ({ page }) => {
     test.setTimeout(300_000);
     await page.goto('./#/hunt/R-FLUSH-LEADER');
-    await expect(screen(page)).toContainText('only an internal invariant broke', LONG);
-    const harm = page.getByRole('region', { name: 'Can it do harm?' });
+    await expect(screen(page)).toContainText('Only an internal invariant was violated', LONG);
+    const harm = page.getByRole('region', { name: 'Can it affect clients?' });
     await expect(harm).toContainText('Yes. In another run', LONG);
     expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
-    await button(page, 'Watch the harm').click();
+    await button(page, 'Watch the anomaly').click();
     await expect(page.locator('[data-view=breaking] [data-caption]')).toContainText('Without the rule', LONG);
     await expect(page.locator('[data-view=breaking]')).toContainText('R-FLUSH-LEADER');
     await button(page, 'Back to the hunt').click();
@@ -97,7 +97,7 @@ freshTest(
     await watchCanvases(page);
     await page.setViewportSize({ width: 1366, height: 650 });
     await page.goto('./#/hunt/R-FLUSH-LEADER');
-    await expect(page.getByRole('region', { name: 'Can it do harm?' })).toBeVisible(LONG);
+    await expect(page.getByRole('region', { name: 'Can it affect clients?' })).toBeVisible(LONG);
     await expect(page.locator('.hunt-picture')).toContainText('Store 3');
     await button(page, 'Stop').click();
     await expectWholeLabels(page, 'the hunt');
@@ -107,11 +107,11 @@ freshTest(
 freshTest('a hunt for the harm that is stopped does not say that it found none @full', async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('./#/hunt/R-PREVOTE');
-  const harm = page.getByRole('region', { name: 'Can it do harm?' });
+  const harm = page.getByRole('region', { name: 'Can it affect clients?' });
   await expect(harm).toContainText('so far', LONG);
   await button(page, 'Stop').click();
   await expect(harm).toContainText('was stopped after');
-  await expect(screen(page)).toContainText('stopped before it came to the futures');
+  await expect(screen(page)).toContainText('stopped before any continuations were run');
 });
 
 test('a hunt in the open scenario can be stopped, says that it proves nothing, and takes a lag as its goal', async ({
@@ -122,12 +122,12 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
   await expect(page.locator('.hunt-dots button').first()).toBeVisible(LONG);
   await button(page, 'Stop').click();
-  await expect(page.locator('[data-caption]')).toContainText('That proves nothing.');
+  await expect(page.locator('[data-caption]')).toContainText('That does not prove it is safe.');
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByLabel('Look for').selectOption('checkpoint');
   await expect(page.locator('.hunt-damage')).toHaveText('checkpoint lag above 5 s', LONG);
   expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
-  await button(page, 'Back to the story').click();
+  await button(page, 'Back to the scenario').click();
   await expect(screen(page)).toHaveCount(0);
   await expectWorkersAtRest(page);
 });
@@ -157,7 +157,7 @@ freshTest(
         .allTextContents();
       const reached = COVERAGE_POINT_IDS.length - missed.length;
       await expect(marks).toContainText(
-        `${judged} of ${count} runs judged to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached`,
+        `${judged} of ${count} runs fully checked, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached`,
       );
       await expect(marks.locator('[data-reached]')).toHaveCount(reached);
       return { count, missed };
@@ -165,7 +165,7 @@ freshTest(
     const first = await stopAfter(2);
     expect(first.missed).toContain('raft.leader-forced');
     expect(first.missed.length).toBeLessThan(COVERAGE_POINT_IDS.length);
-    await button(page, 'Hunt on').click();
+    await button(page, 'Keep hunting').click();
     const second = await stopAfter(first.count);
     expect(first.missed).toEqual(expect.arrayContaining(second.missed));
     expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
@@ -201,15 +201,15 @@ freshTest(
 test('a hunt without a find leads to the known failure of its rule, and back', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('./#/hunt/R-RELAY-TERM');
-  await expect(page.getByRole('progressbar', { name: /^[1-9]\d* % of the budget spent/ })).toBeVisible();
+  await expect(page.getByRole('progressbar', { name: /^[1-9]\d*% of the budget used/ })).toBeVisible();
   await expect(page.locator('.hunt-dots button').first()).toBeInViewport({ ratio: 0.9 });
-  await expect(button(page, 'Watch its story fail')).toBeVisible();
+  await expect(button(page, 'Watch its scenario fail')).toBeVisible();
   await button(page, 'Stop').click();
   await expect(page.locator('[data-caption]')).toContainText('is known to fail');
-  await button(page, 'Watch its story fail').click();
+  await button(page, 'Watch its scenario fail').click();
   await expect(page.locator('.fork-card[data-role=step]')).toBeVisible();
   await button(page, 'Back to the hunt').click();
-  await expect(button(page, 'Watch its story fail')).toBeVisible();
+  await expect(button(page, 'Watch its scenario fail')).toBeVisible();
 });
 
 freshTest(
@@ -221,8 +221,8 @@ freshTest(
     await button(page, 'Shrink this failure').click();
     const expectFind = async () => {
       await expect(button(page, 'Run 1, based on zombie-writer: fails')).toBeInViewport({ ratio: 0.9 });
-      await expect(screen(page)).toContainText('The scenario fails as it is.');
-      await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
+      await expect(screen(page)).toContainText('The scenario already fails.');
+      await expect(screen(page)).toContainText('With the rule enabled, the same steps do not fail.');
     };
     await expectFind();
     await page.reload();

@@ -52,7 +52,7 @@ test('a change is planned from menus, and its rehearsal runs to its end @full', 
   await chooseInMenu(page, 'Your cluster');
   await press(page, 'Try an example');
   const plan = page.getByRole('region', { name: 'Plan a change' });
-  await plan.getByLabel('Take a store out…').selectOption('remove 1');
+  await plan.getByLabel('Remove a store…').selectOption('remove 1');
   await expect(plan).toContainText(/\d+ replicas move/);
   await plan.getByRole('button', { name: 'Watch it happen' }).click();
   await expect.poll(async () => (await frameOf(page)).rehearsal).not.toBeNull();
@@ -80,7 +80,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
   await north.getByRole('button', { name: '1 Region' }).click();
   await expect(north.getByRole('row').last()).toContainText('60t1103 (north), 4 (north), 2 (east)');
-  await page.getByLabel('Dollars a GB').fill('0.1');
+  await page.getByLabel('Dollars per GB').fill('0.1');
   await expect(page.getByText('$1,313 in 30 days')).toBeVisible();
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
 
@@ -137,9 +137,9 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
   await expect(count).toHaveText('1');
   await expect(page.locator('[data-view=tide]')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
-  await press(page, 'Stage');
+  await press(page, 'Cluster');
   await expect(count).toHaveCount(0);
   await expect(thing(page, /^Region \d+, keys/)).toBeVisible();
-  await press(page, 'Board');
+  await press(page, 'Overview');
   await expect(count).toHaveText('1');
 });

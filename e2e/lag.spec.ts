@@ -22,12 +22,12 @@ test('a lag is followed from a calm checkpoint down to the person’s own action
   const blame = page.locator('[data-blame]');
   await openAt(page, 'first-light', '3s');
   await askWhy(page);
-  await expect(blame).toContainText('which is usual');
+  await expect(blame).toContainText('which is normal');
   await expect(blame.getByRole('button')).toHaveCount(0);
 
   expect(await act(page, 'fault id=cut fault=partition-az az=az-1')).toBe('');
   await seek(page, '4.5s');
-  await expect(blame).toContainText('is waiting for a lease to expire: pd-1 is isolated in zone 1.');
+  await expect(blame).toContainText('is waiting for a lease to expire: pd-1 is isolated in AZ 1.');
   expect((await axeOn(page).include('[data-blame]').analyze()).violations).toEqual([]);
   await blame.getByRole('button', { name: /^pd-1 / }).click();
   await expect(page.locator('.stage [data-ref="process:pd-1"][aria-pressed=true]')).toHaveCount(1);
@@ -46,7 +46,7 @@ test('the chain reaches into the store, and a slow link is shown and not blamed'
     'is waiting for a fault to be healed: the apply worker on store 2 is stalled',
   );
   await expect(blame.getByRole('button', { name: /^the lock of/ })).toBeVisible();
-  await expect(blame.getByRole('button', { name: /^the story’s action at 5/ })).toBeVisible();
+  await expect(blame.getByRole('button', { name: /^the scripted action at 5/ })).toBeVisible();
   const servers = await openTool(page, 'Servers');
   await expect(servers.getByRole('button', { name: /^link .*slow/ })).toBeAttached();
 });
@@ -60,7 +60,7 @@ for (const [process, root] of [
     await openAt(page, 'first-light', '3s');
     expect(await act(page, `kill process=${process}`)).toBe('');
     await seek(page, '4s');
-    await expect(page.locator('#tab-checks')).toHaveText('A changefeed waits');
+    await expect(page.locator('#tab-checks')).toHaveText('Changefeed stalled');
     await expect(page.locator('#tab-checks')).toHaveAttribute('data-result', 'ok');
     await expect(page.locator('.stage-target')).toContainText(`behind; ${root}`);
     await askWhy(page);

@@ -2,11 +2,11 @@ import { expect, openAt, openTool, test, TOOL_NAMES } from './helpers.ts';
 
 /** Dialogs by what the palette calls them. */
 const DIALOGS = [
-  ['Lessons and stories', 'Lessons and stories'],
-  ['The picture and the keys', 'The picture and the keys'],
+  ['Lessons and scenarios', 'Lessons and scenarios'],
+  ['Legend and keyboard shortcuts', 'Legend and keyboard shortcuts'],
   ['Glossary', 'Glossary'],
   ['Share and save', 'Share'],
-  ['What is modelled', 'About Raftide'],
+  ['What is and is not modeled', 'About Raftide'],
 ] as const;
 
 test('on a narrow page the palette opens every dialog, and none is wider than it @full', async ({ page }) => {

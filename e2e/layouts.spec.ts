@@ -18,11 +18,11 @@ test('the presets are there without a run, and a cell is watched with its figure
   // Spare workers of earlier tests may still rest on the shared page.
   const workers = Math.max(1, page.workers().length);
   await page.goto('#/layouts');
-  await expect(sentence(page)).toContainText('Only Three cities, 2-2-1 gets over a lost city');
+  await expect(sentence(page)).toContainText('Only Three cities, 2-2-1 survives a city outage');
   await expect(page.locator('.layouts [data-waiting]')).toHaveCount(0);
   expect(page.workers().length).toBeLessThanOrEqual(workers);
-  await expect(cell(page, 0, 'city:a')).toContainText('Data is lost for good');
-  await page.getByRole('button', { name: /^A zone is lost/ }).click();
+  await expect(cell(page, 0, 'city:a')).toContainText('Permanent data loss');
+  await page.getByRole('button', { name: /^AZ outage/ }).click();
   await cell(page, 1, 'zone:a1').click();
   const first = page.locator('.layouts-detail li').first();
   const stopS = Number(/(\d+)\ss without writes/.exec(await first.innerText())?.[1]);
@@ -42,11 +42,11 @@ test('a layout of the builder is run beside two presets, and its link opens else
   browser,
 }) => {
   await open(page, '#/new');
-  await page.getByRole('button', { name: 'Open in Layouts' }).click();
+  await page.getByRole('button', { name: 'Open in Topologies' }).click();
   await expect(sentence(page)).toContainText('Running');
   await page.getByRole('button', { name: 'Cancel' }).click();
   await expect(sentence(page)).toHaveText(/^Stopped after \d+ of \d+ runs/);
-  await page.getByRole('button', { name: 'Play the rest' }).click();
+  await page.getByRole('button', { name: 'Run the rest' }).click();
   await expect(page.getByRole('progressbar', { name: /of \d+ runs/ })).toBeVisible();
   await expect(cell(page, 2, 'city:a')).toContainText('without writes');
   const link = await copiedBy(page, copyLink(page));
@@ -55,7 +55,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
   await expect(other.locator('[data-column="0"] [data-failure^="city:"]')).toContainText(
-    'A person must switch',
+    'Needs manual failover',
     { timeout: 60_000 },
   );
   await other.context().close();
@@ -66,17 +66,17 @@ test('the menu leads there, columns are changed, and a phone shows one failure a
 }) => {
   await open(page);
   await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: 'Layouts' }).click();
+  await page.getByRole('button', { name: 'Topologies' }).click();
   await page.getByRole('button', { name: 'Change: Three cities, 2-2-1' }).click();
   await page.getByRole('menuitem', { name: 'Remove this column' }).click();
-  await page.getByRole('button', { name: 'Raw writes' }).click();
+  await page.getByRole('button', { name: 'RawKV writes' }).click();
   await expect(page).toHaveURL(
     /#\/layouts\?of=three-zones,two-cities-2-2-1,standby-redo&load=raw&r=[\w.-]+$/,
   );
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.layouts-cell')).toHaveCount(3);
   await page.getByRole('button', { name: 'Previous' }).click();
-  await expect(page.locator('.layouts-pager')).toContainText('A zone is lost');
+  await expect(page.locator('.layouts-pager')).toContainText('AZ outage');
   expect(await page.locator('.layouts').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
 });
 
@@ -85,11 +85,11 @@ test('a pasted cluster is asked for its cities @full', async ({ page }) => {
   await chooseInMenu(page, 'Your cluster');
   await page.getByRole('button', { name: 'Try an example' }).click();
   await page.getByRole('button', { name: 'Watch it happen' }).first().click();
-  await page.getByRole('button', { name: 'Open in Layouts' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Where are its zones?' });
+  await page.getByRole('button', { name: 'Open in Topologies' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Where are the zones?' });
   await dialog.getByRole('combobox').last().selectOption('City B');
   await dialog.getByLabel('Round trip between A and B').fill('45');
-  await dialog.getByRole('button', { name: 'Open in Layouts' }).click();
+  await dialog.getByRole('button', { name: 'Open in Topologies' }).click();
   await expect(page.locator('[data-column="0"] .layouts-map')).toContainText('45 ms');
   await expect(page.locator('[data-column="0"] [data-row="write"]')).toContainText(/\d\sms from A/, {
     timeout: 60_000,
@@ -98,7 +98,7 @@ test('a pasted cluster is asked for its cities @full', async ({ page }) => {
 
 test('the footer leads to published results, whose runs can be watched @full', async ({ page }) => {
   await page.goto('#/layouts');
-  await page.getByRole('button', { name: 'Published beside simulated' }).click();
+  await page.getByRole('button', { name: 'Published vs. simulated results' }).click();
   await page.getByRole('button', { name: 'Watch: A store is killed' }).click();
   await expect(page.locator('[data-view=map]')).toBeVisible();
   await seek(page, '15s');

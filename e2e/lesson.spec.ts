@@ -138,7 +138,7 @@ freshTest(
 freshTest('letters can be switched off, which is remembered', async ({ page }) => {
   await open(page, '#/one-write?t=0.1s');
   await page.keyboard.press('?');
-  await page.getByLabel('Use letters').uncheck();
+  await page.getByLabel('Enable single-key shortcuts').uncheck();
   await page.reload();
   await page.waitForFunction(() => 'raftide' in window);
   const before = await momentOf(page);

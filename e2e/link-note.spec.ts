@@ -4,7 +4,8 @@ import { fingerprintSteps } from '../src/scenario/link/fingerprint.ts';
 import { systemTourStory } from '../src/scenario/library/first-light.ts';
 import { expect, freshTest, open, seek, test } from './helpers.ts';
 
-const SAID = /^This link was made with another version of the model: from 0\.\d s on/;
+const SAID =
+  /^This link was made with another version of the model\. The run differs from the original starting at about 0\.\d s/;
 
 test('a link that another model was made with says so in one line, until it is closed', async ({ page }) => {
   const fingerprint = { steps: 30, digits: fingerprintSteps(30).map(() => 0) };
@@ -42,7 +43,7 @@ freshTest(
 
 freshTest('a link says that it is on its way to its moment', async ({ page }) => {
   await page.goto('./#/first-light?t=119s');
-  await expect(page.getByRole('progressbar', { name: /^On the way to 119/ })).toBeVisible();
+  await expect(page.getByRole('progressbar', { name: /^Running to 119/ })).toBeVisible();
 });
 
 freshTest('every screen tells the reader that its link is of another release @full', async ({ page }) => {

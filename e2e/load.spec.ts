@@ -19,13 +19,13 @@ test('a visitor raises the load, slows Downstream, and sees the backlog drain', 
   await openAt(page, 'a-store-dies', '3s');
   await setLoad(page, '× 30');
   await skip(page, 2);
-  await expect(sentence).toContainText(/Writes went from 2\d to [67]\d\d a second/);
+  await expect(sentence).toContainText(/Writes went from 2\d to [67]\d\d per second/);
   await expect(page.locator('.stage-load')).toHaveText(/^× 30 ·[67]\d\d\/s$/);
 
   await downstream.click();
   await page.getByRole('button', { name: 'Slow down' }).click();
   await skip(page, 3);
-  await expect(bar).toHaveText(/behind; [\d,]+ changes wait, and the sink is losing ground$/);
+  await expect(bar).toHaveText(/behind; the backlog is [\d,]+ changes and growing$/);
   await expect(page.locator('.cause-note')).toHaveCount(1);
 
   await downstream.click();
@@ -44,7 +44,7 @@ test('the page says why a factor or a form is missing', async ({ page }) => {
   await openAt(page, 'fr-vs-leader', '1s');
   await page.getByRole('button', { name: /^Load: / }).click();
   await expect(page.locator('.load-card')).toContainText(
-    'No × 10 or × 30: the page plays up to about 1,000 writes a second.',
+    'No × 10 or × 30: the page can simulate up to about 1,000 writes per second.',
   );
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+k');

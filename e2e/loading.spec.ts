@@ -37,11 +37,11 @@ for (const call of ['load', 'seek'])
     await page.goto('./#/mq-consumer?t=7s&tool=checks');
     const sentence = page.locator('[data-caption]');
     await expect(sentence).toHaveText(/^Running .+ up to 7\.0 s\.$/);
-    await expect(page.locator('[data-outline]')).toContainText('Zone 1');
-    await expect(page.locator('[data-timers]:visible')).toContainText('Fast');
+    await expect(page.locator('[data-outline]')).toContainText('AZ 1');
+    await expect(page.locator('[data-timers]:visible')).toContainText('Shortened');
     await expect(page.locator('[data-result]')).toHaveCount(0);
     await expect(page.locator('#root')).not.toContainText(
-      /no changefeed|no Region|sent twice|checks? (hold|held)|s behind/,
+      /no changefeed|no Region|sent twice|checks? passed|s behind/,
     );
     const [words, progress] = await Promise.all([
       sentence.boundingBox(),
@@ -73,7 +73,7 @@ test('a long seek dims the last picture, and its progress stands in the place of
     window.held = ['advance'];
     void window.raftide.seek(100);
   });
-  await expect(page.locator('[data-caption]')).toHaveText('Running on to 100.0 s.');
+  await expect(page.locator('[data-caption]')).toHaveText('Running to 100.0 s.');
   await expect(page.locator('.story-body')).toHaveCSS('opacity', '0.4');
   await expect(page.locator('.story-time')).toContainText('1.000 s');
   await page.getByRole('button', { name: 'Stop here' }).click();

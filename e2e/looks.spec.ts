@@ -80,7 +80,7 @@ async function importedLink(): Promise<string> {
 }
 
 async function chooseStory(page: Page, title: string): Promise<void> {
-  await page.getByRole('banner').getByRole('button', { name: 'Stories' }).click();
+  await page.getByRole('banner').getByRole('button', { name: 'Scenarios' }).click();
   await page.getByRole('searchbox').fill(title);
   await page.getByRole('dialog').getByText(title, { exact: true }).first().click();
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
@@ -96,7 +96,7 @@ for (const [query, tool] of [
   test(`the link ?t=4.6s${query} opens the story with ${tool ?? 'no tool'}`, async ({ page }) => {
     await open(page, `#/a-store-dies?t=4.6s${query}`);
     await expectTool(page, tool);
-    await expect(caption(page)).toContainText('Store 3 has died.');
+    await expect(caption(page)).toContainText('Store 3 has crashed.');
     await expect(page.locator('.stage [data-ref="peer:1@1"]')).toBeVisible();
   });
 
@@ -205,11 +205,11 @@ for (const [query, parts] of partOf([
 ] as const))
   test(`?embed=v1${query} shows ${parts.join(', ')}, and names its timers`, async ({ page }) => {
     await embed(page, query);
-    await expect(caption(page)).toContainText('Store 3 has died.');
+    await expect(caption(page)).toContainText('Store 3 has crashed.');
     const marks = { map: replicas(page), tide: view(page, 'tide'), latency: page.locator('.chart-title') };
     for (const [part, mark] of Object.entries(marks))
       await expect(mark.first(), part).toBeVisible({ visible: parts.some((each) => each === part) });
-    await expect(page.getByRole('button', { name: /^Fast/ })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: /^Shortened/ })).toBeInViewport({ ratio: 1 });
     await expect(view(page, 'timeline')).toBeInViewport({ ratio: 1 });
     expect(await badLabels(page)).toEqual([]);
   });
@@ -283,7 +283,7 @@ for (const look of ['story', 'instruments'])
     await expect.poll(at).toBe(4_400_000);
     for (const [key, words] of [
       ['ArrowRight', 'needs two votes'],
-      ['ArrowRight', 'No write was lost'],
+      ['ArrowRight', 'No writes were lost'],
       ['ArrowLeft', 'needs two votes'],
     ] as const) {
       await page.keyboard.press(key);
@@ -334,7 +334,7 @@ test('a cut zone is known by the kind of its fault, not by its id', async ({ pag
   await open(page, '#/a-store-dies?t=2.5s&look=story');
   expect(await act(page, 'fault id=mine fault=partition-az az=az-2')).toBe('');
   await seek(page, '3s');
-  await expect(page.locator('[data-caption]')).toContainText('You cut off zone 2');
+  await expect(page.locator('[data-caption]')).toContainText('You isolated AZ 2');
   await page.getByRole('button', { name: /reconnect/i }).click();
   await expect.poll(async () => (await frameOf(page)).faults).toEqual([]);
 });

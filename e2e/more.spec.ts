@@ -32,7 +32,7 @@ test('the arrow keys reach every action of More, and a refused one says why', as
   await openAt(page, 'first-light', '3s');
   await more(page).press('Enter');
   const items = page.getByRole('menuitem');
-  await expect(item(page, /^Take store 1/)).toBeDisabled();
+  await expect(item(page, /^Scale in store 1/)).toBeDisabled();
   expect((await axeOn(page).include('[role=menu]').analyze()).violations).toEqual([]);
   await expect(items).toHaveCount(23);
   for (const [i, each] of (await items.all()).entries()) {
@@ -54,11 +54,11 @@ freshTest.describe('on a phone', () => {
   freshTest('More is seen whole, and a tap acts or says why not', async ({ page }) => {
     await openAt(page, 'first-light', '3s');
     await more(page).tap();
-    await expect(item(page, /^Take store 1/)).toBeDisabled();
+    await expect(item(page, /^Scale in store 1/)).toBeDisabled();
     await expectWhole(page);
-    await item(page, /^Take store 1/).tap({ force: true });
+    await item(page, /^Scale in store 1/).tap({ force: true });
     await expect(lastLine(page)).toContainText('would leave 2 stores for 3 replicas');
-    await item(page, 'Move leader of Region 4 to store 3').tap();
+    await item(page, 'Transfer leader of Region 4 to store 3').tap();
     await expect.poll(() => commands(page)).toContain('transferLeader region=4 store=3');
   });
 });

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, freshTest, openAt, seek, test, thing } from './helpers.ts';
 
-const TAKE_OUT = /^Take store 1 out of service/;
+const TAKE_OUT = /^Scale in store 1/;
 const TOO_FEW = 'would leave 2 stores for 3 replicas';
 
 const item = (page: Page, name: RegExp) => page.getByRole('menuitem', { name });
@@ -77,7 +77,7 @@ test('the palette lists an action of the selected store once', async ({ page }) 
   await openAt(page, 'a-store-dies', '2s', 'log');
   await page.evaluate(() => window.raftide.select('store:1'));
   await page.keyboard.press('ControlOrMeta+k');
-  await page.locator('[cmdk-input]').fill('Take store 1 out of service');
+  await page.locator('[cmdk-input]').fill('Scale in store 1');
   await expect(page.getByRole('option', { name: TAKE_OUT }).first()).toBeVisible();
   expect(await page.getByRole('option', { name: TAKE_OUT }).count()).toBe(1);
   await page.keyboard.press('Escape');

@@ -59,7 +59,7 @@ function hasShade(page: Page): Promise<boolean> {
 test('the builder counts the writes that wait, and says what an edit changed @full', async ({ page }) => {
   await open(page, '#/new');
   await ran(page);
-  await expect(badge(page)).toHaveText(/^OK · \d+ checks held$/);
+  await expect(badge(page)).toHaveText(/^OK · \d+ checks passed$/);
   for (const store of [1, 2]) {
     await button(page, 'kill').click();
     await page.getByRole('menuitem', { name: `Kill store ${store}`, exact: true }).click();
@@ -67,8 +67,10 @@ test('the builder counts the writes that wait, and says what an edit changed @fu
   }
   await expect(badge(page)).toHaveText('Degraded');
   await expect(page.locator('[data-figure=slowest] b')).toHaveText(/^3\.\d s$/);
-  await expect(page.locator('[data-figure=gap]')).toContainText(/^No service not overwas 1\.\d s$/);
-  await expect(page.locator('[data-effects]')).toContainText(/worse: [\d.]+ s without service, not/);
+  await expect(page.locator('[data-figure=gap]')).toContainText(/^Writes unavailable ongoingwas 1\.\d s$/);
+  await expect(page.locator('[data-effects]')).toContainText(
+    /worse: writes are unavailable for [\d.]+ s instead of/,
+  );
 
   const plot = await page.locator('.builder-plot rect').boundingBox();
   for (const drawn of ['[data-gap=open]', '[data-curve=oldest-waiting]', '[data-curve=lag]']) {
@@ -130,8 +132,14 @@ freshTest(
 
     await badge(page).press('Enter');
     await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
-    const parts = page.getByRole('region', { name: 'How the run has gone' });
-    await expect(parts.locator('dt')).toHaveText(['Waiting', 'Safety', 'Service', 'Delivery', 'Not judged']);
+    const parts = page.getByRole('region', { name: 'Run status' });
+    await expect(parts.locator('dt')).toHaveText([
+      'Waiting',
+      'Safety',
+      'Availability',
+      'Replication',
+      'Not checked',
+    ]);
     await expect(parts).toContainText('All four threads are waiting.');
     expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
     await page.keyboard.press('Escape');
@@ -146,8 +154,14 @@ test('in an embed, which has no dock, the badge opens its card by keyboard', asy
   for (const store of [1, 2]) expect(await act(page, `kill process=store-${store}`)).toBe('');
   await seek(page, '7s');
   await badge(page).press('Enter');
-  const card = page.getByRole('dialog', { name: 'How the run has gone' });
-  await expect(card.getByRole('term')).toHaveText(['Waiting', 'Safety', 'Service', 'Delivery', 'Not judged']);
+  const card = page.getByRole('dialog', { name: 'Run status' });
+  await expect(card.getByRole('term')).toHaveText([
+    'Waiting',
+    'Safety',
+    'Availability',
+    'Replication',
+    'Not checked',
+  ]);
   await expect(card).toContainText('All four threads are waiting.');
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
   await page.keyboard.press('Escape');
@@ -184,7 +198,7 @@ test('before anything has run nothing holds, and the changefeed is starting', as
   await seek(page, '15s');
   const { outcome, checks } = await frameOf(page);
   expect(outcome.safety.judged).toBeLessThan(checks.length);
-  await expect(badge(page)).toHaveText(`OK · ${outcome.safety.judged} checks held`);
+  await expect(badge(page)).toHaveText(`OK · ${outcome.safety.judged} checks passed`);
 });
 
 freshTest('a comparison leads with the time without service @full', async ({ page }) => {
@@ -192,7 +206,7 @@ freshTest('a comparison leads with the time without service @full', async ({ pag
   await page.goto(`./#/first-light?t=2s&vs=${variant}`);
   const tool = page.getByRole('tabpanel', { name: 'What if?' });
   await expect(tool.locator('[data-effects]')).toContainText(
-    /^The variant is worse in 3 of 3 pairs of runs: [\d.]+ s without service/,
+    /^The variant is worse in 3 of 3 pairs of runs: writes are unavailable for [\d.]+ s/,
     { timeout: 60_000 },
   );
   await expect(tool.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
@@ -219,7 +233,7 @@ test('on a phone every screen of a run has one badge, in sight @full', async ({ 
 });
 
 freshTest('a run claims to have every write only until it has lost one', async ({ page }) => {
-  const claims = /every write up to|all copied|final below|writes replicated|is fully caught up/;
+  const claims = /every write up to|replicated below|final below|writes replicated|is fully caught up/;
   const link = await encodeLink(
     { ...staleLeaderStory, rules: { off: ['R-CHECK-LEADER'] } },
     { at: 0, selection: null },
@@ -235,7 +249,7 @@ freshTest('a run claims to have every write only until it has lost one', async (
     await expect.poll(paintedWords).toContain('Checkpoint');
     return `${await paintedWords()}\n${await page.locator('body').innerText()}`;
   };
-  expect(await wordsAt('1.9s')).toMatch(/final below.*all copied.*every write up to/s);
+  expect(await wordsAt('1.9s')).toMatch(/final below.*replicated below.*every write up to/s);
   expect(await wordsAt('8.6s')).not.toMatch(claims);
   expect(await wordsAt('1h')).not.toMatch(claims);
   const [delivery] = (await frameOf(page)).outcome.delivery;

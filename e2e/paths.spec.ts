@@ -47,7 +47,7 @@ test('the sorter opens from a capture of the first screen', async ({ page }) => 
   await expect(page.locator('[data-picture=sorter]')).toHaveAttribute('data-watermark', String(gateTs));
   await page.setViewportSize({ width: 960, height: 470 });
   await expectWholeLabels(page, 'the sorter at 200 % zoom');
-  await page.getByRole('button', { name: 'Tide' }).click();
+  await page.getByRole('button', { name: 'Resolved ts' }).click();
   await expect(page.locator('[data-view=tide]')).toBeVisible();
 });
 

@@ -41,7 +41,7 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
     'follower',
     'match',
     'next',
-    'sends',
+    'sending',
     'in flight',
     'heard from',
   ]);
@@ -55,7 +55,7 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
       String(seen?.next),
       'replicate: appends',
       /^\d+ appends?$/,
-      'lately',
+      'recently',
     ]);
     await expect(
       panel

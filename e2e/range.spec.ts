@@ -7,7 +7,7 @@ import { expect, freshTest, linkOf, momentOf, open, openAt, openTool, painted, t
 import { canvasTest, expectWholeLabels } from './labels.ts';
 
 const table = (page: Page) =>
-  page.locator('.stage-below').getByRole('table', { name: 'Figures of the range' });
+  page.locator('.stage-below').getByRole('table', { name: 'Metrics for the range' });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const selected = async (page: Page) => (await page.evaluate(() => window.raftide.range()))?.selected;
 
@@ -105,7 +105,7 @@ for (const link of ['a-store-dies?t=4.9s', 'fr-vs-leader?t=4.9s'])
 test('the keyboard selects a range, Log shows its lines, and Escape clears it', async ({ page }) => {
   await openAt(page, 'a-store-dies', '4.8s');
   await page.keyboard.press('3');
-  await expect(page.getByRole('slider', { name: 'Timeline' })).toBeFocused();
+  await expect(page.getByRole('slider', { name: 'Playback bar' })).toBeFocused();
   for (const key of ['Left', 'Left', 'Left', 'Right']) await page.keyboard.press(`Shift+Arrow${key}`);
   await expect(table(page).getByRole('columnheader')).toHaveText([/Selected/, '4.6–4.8 s', '4.4–4.6 s']);
   await expect(table(page).getByRole('row', { name: /^Failed · still waiting/ })).toBeVisible();

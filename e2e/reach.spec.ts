@@ -87,7 +87,7 @@ async function dropAVote(page: Page, press: Press): Promise<void> {
   await openAt(page, 'a-store-dies', '2s');
   await act(page, 'kill process=store-1');
   await seek(page, 3.7);
-  await press(page.locator('.story-steps button', { hasText: 'it asks for votes' }));
+  await press(page.locator('.story-steps button', { hasText: 'it requests votes' }));
   await press(button(page, /: vote request from store \d to store [23]/));
   await expect(page.getByRole('toolbar')).toContainText('Vote for me in term');
   await press(button(page, 'Drop'));
@@ -108,9 +108,9 @@ function writeThrough(victim: string, name: string) {
     await press(button(page, 'Write a key'));
     await pause(page);
     await seek(page, 2.8);
-    await expect(page.locator('.story-steps')).toContainText(`it waits: ${name} is down`);
+    await expect(page.locator('.story-steps')).toContainText(`waiting: ${name} is down`);
     await seek(page, 8);
-    await expect(page.locator('.story-steps [data-state=done]', { hasText: 'copied' })).toBeAttached();
+    await expect(page.locator('.story-steps [data-state=done]', { hasText: 'replicated' })).toBeAttached();
   };
 }
 
@@ -158,7 +158,7 @@ freshTest(
     expect(await demo.sentence()).toContain('The other votes were enough');
     await demo.verb('kill', { wait: false });
     await demo.verb('write-key');
-    await expect(page.locator('.story-steps')).toContainText(/copied \+[2-4]\.\d/);
+    await expect(page.locator('.story-steps')).toContainText(/replicated \+[2-4]\.\d/);
     await expect(demo.verb(JSON.parse('3'))).rejects.toThrow(DemoError);
   },
 );

@@ -5,9 +5,7 @@ const pill = (page: Page, id: string) => page.locator(`.stage [data-ref="process
 
 test('a reader is changed with the mouse, and its bill follows', async ({ page }) => {
   await openAt(page, 'reads-three-ways', '6s');
-  await expect(pill(page, 'leader')).toHaveAccessibleName(
-    /^Reader leader in zone 3: From the leader, \d+\/s$/,
-  );
+  await expect(pill(page, 'leader')).toHaveAccessibleName(/^Reader leader in AZ 3: From the leader, \d+\/s$/);
   const bill = page.locator('.reads-bill').first();
   await expect(bill).toContainText(/^\$\d+\.\d\d/);
   await expect(bill).not.toContainText('$0.');
@@ -29,11 +27,11 @@ test('readers in a zone that is cut off say so, and have no figures, until it is
   await cut.click();
   await expect(cut).toContainText('Reconnect');
   await seek(page, '7.5s');
-  await expect(pill(page, 'nearest')).toContainText('no answer');
+  await expect(pill(page, 'nearest')).toContainText('no response');
   await expect(pill(page, 'stale')).toContainText(/\d\/s/);
-  await expect(page.locator('.reads-bill')).toHaveText(['–', '–', /a month/]);
+  await expect(page.locator('.reads-bill')).toHaveText(['–', '–', /per month/]);
   await cut.click();
-  await expect(cut).toContainText('Cut off');
+  await expect(cut).toContainText('Isolate');
   await seek(page, '9.9s');
   await expect(pill(page, 'nearest')).toContainText(/\d\/s/);
 });

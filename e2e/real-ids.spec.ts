@@ -49,7 +49,7 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
   const dead = (await frameOf(page)).stores.filter(({ health }) => health === 'down');
   expect(dead.map(({ id }) => id)).toEqual(stores.slice(1, 3));
 
-  for (const view of ['Board', 'Stage']) {
+  for (const view of ['Overview', 'Cluster']) {
     await press(view);
     await expectOnlyRealIds(view);
   }
@@ -78,16 +78,16 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
   await expectOnlyRealIds('Share');
   await page.keyboard.press('Escape');
   await chooseInMenu(page, 'Edit');
-  await expect(page.getByRole('button', { name: 'Open in Layouts' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Open in Topologies' })).toBeVisible();
   await expectOnlyRealIds('the builder');
-  await press('Open in Layouts');
-  const cities = page.getByRole('dialog', { name: 'Where are its zones?' });
+  await press('Open in Topologies');
+  const cities = page.getByRole('dialog', { name: 'Where are the zones?' });
   await expect(cities).toContainText('north');
-  await cities.getByRole('button', { name: 'Open in Layouts' }).click();
+  await cities.getByRole('button', { name: 'Open in Topologies' }).click();
   await page
     .locator('[data-column="0"] [data-failure^="store:"]:not([data-waiting])')
     .first()
     .click({ timeout: 60_000 });
   await expect(page.locator('.layouts-detail')).toContainText(/The run kills store \d{4}\./);
-  await expectOnlyRealIds('Layouts');
+  await expectOnlyRealIds('Topologies');
 });

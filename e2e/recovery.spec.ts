@@ -6,15 +6,15 @@ test('a disaster is dragged along the run, the ways are compared, and one is pla
   await openTool(page, 'Recovery');
   const undo = page.locator('[data-way=undo]');
   await expect(undo).toContainText('3.9');
-  const slider = page.getByRole('slider', { name: 'Moment of the disaster' });
+  const slider = page.getByRole('slider', { name: 'Time of the disaster' });
   await page.locator('[data-view=recovery] [data-seeker]').click({ position: { x: 12, y: 20 } });
   await expect(undo).toContainText('no syncpoint was written');
   await slider.fill('4900000');
   await slider.press('ArrowRight');
   await undo.getByRole('radio').check();
-  await page.getByText('The undo as SQL').click();
+  await page.getByText('Undo SQL').click();
   await expect(page.locator('[data-details]')).toContainText(
-    /equal to upstream as of 2\.000 s.*UPDATE `bank`/s,
+    /matches the upstream as of 2\.000 s.*UPDATE `bank`/s,
   );
   const { violations } = await axeOn(page).include('[data-view=recovery]').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);

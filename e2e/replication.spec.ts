@@ -11,7 +11,7 @@ async function billOf(page: Page): Promise<number> {
 async function openDial(page: Page) {
   const rules = await openTool(page, 'Rules');
   await rules.getByRole('button', { name: 'Replication' }).click();
-  return { dial: rules.getByLabel('Writes to other zones'), effect: rules.getByRole('status') };
+  return { dial: rules.getByLabel('Cross-AZ replication'), effect: rules.getByRole('status') };
 }
 
 test('who passes writes on is marked, and the links between zones say what they cost @full', async ({
@@ -36,23 +36,23 @@ test('the rules say what another way between zones saves', async ({ page }) => {
   const { dial, effect } = await openDial(page);
   const relays = async () => (await frameOf(page)).peers.filter(({ note }) => note === 'relaying');
   await expect(dial).toHaveValue('broadcast');
-  await expect(effect).toContainText('About 50 % less between zones here.');
+  await expect(effect).toContainText('About 50% less cross-AZ traffic here.');
   expect(await relays()).not.toEqual([]);
   await dial.selectOption('leader');
-  await expect(effect).toHaveText('The leader sends them to every replica itself, as TiKV does.');
+  await expect(effect).toHaveText('The leader sends entries directly to every replica, as in TiKV.');
   await seek(page, '2s');
   expect(await relays()).toEqual([]);
 
   // The What if? tab must describe the changed setting's effect before that variant has been run.
   const variant = await openTool(page, 'Another setting or rule');
-  await variant.getByLabel('What the variant does differently').selectOption('replication');
-  await expect(variant).toContainText('one copy per zone: about 50 % less between zones');
+  await variant.getByLabel('What changes in the variant').selectOption('replication');
+  await expect(variant).toContainText('one copy per zone: about 50% less cross-AZ traffic');
 
   await page.goto('about:blank');
   await openAt(page, 'first-light', '1s');
   await openDial(page);
   await dial.selectOption('broadcast');
-  await expect(effect).toContainText('0 % less between zones here: no zone would get a write twice.');
+  await expect(effect).toContainText('No savings here, since no zone receives a write twice.');
 });
 
 test('the inspector says from whom each replica gets its entries, and why @full', async ({ page }) => {

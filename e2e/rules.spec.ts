@@ -8,7 +8,7 @@ test('a rule switched off on the page is caught by the check that guards it, and
   await openTool(page, 'Rules');
   await page.getByRole('searchbox', { name: 'Find a rule' }).fill('R-SORT');
   await page.getByRole('switch', { name: 'R-SORT', exact: true }).click();
-  await expect(page.getByRole('button', { name: /1 switched off/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /1 disabled/ })).toBeVisible();
 
   const violated = await until(
     page,
@@ -19,7 +19,7 @@ test('a rule switched off on the page is caught by the check that guards it, and
   );
   const broken = violated.checks.filter((check) => check.violations > 0).map((check) => check.id);
   expect(broken).toContain('checkpoint-soundness');
-  await expect(page.getByRole('tab', { name: 'Checks: Guarantee broken' })).toBeVisible();
+  await expect(page.getByRole('tab', { name: 'Checks: Invariant violated' })).toBeVisible();
   await page.getByRole('tab', { name: 'Checks' }).click();
   await expect(page.getByRole('tabpanel')).toContainText(/violated \d+ ×/);
 
@@ -30,5 +30,5 @@ test('a rule switched off on the page is caught by the check that guards it, and
   // Half a minute of the run is computed first.
   await expect.poll(async () => (await frameOf(other)).at, { timeout: 60_000 }).toBe(seen.at);
   expect(await frameOf(other)).toEqual(seen);
-  await expect(other.getByRole('tab', { name: 'Checks: Guarantee broken' })).toBeVisible();
+  await expect(other.getByRole('tab', { name: 'Checks: Invariant violated' })).toBeVisible();
 });

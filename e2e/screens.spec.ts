@@ -110,7 +110,7 @@ for (const [name, link, reach, shows] of KINDS.flat())
     await share.click();
     const field = page.getByRole('textbox', { name: 'Link', exact: true });
     await expect.poll(() => field.inputValue().then(withoutDocument)).toBe(withoutDocument(copied));
-    const svg = (await save(page, 'Save Story as SVG')).toString();
+    const svg = (await save(page, 'Save Scenario as SVG')).toString();
     expect(svg).toContain('>Simulated · ');
     expect(svg.replaceAll(/<[^>]*>|&\w+;|\W/g, '')).toContain(sent.sentence.replaceAll(/\W/g, ''));
 

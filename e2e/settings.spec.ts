@@ -64,7 +64,7 @@ test('the table of timers shows the value in force', async ({ page }) => {
 test('What if? finds a setting by its real name, and starts from its value', async ({ page }) => {
   await openAt(page, 'a-store-dies', '1s');
   const variant = await openTool(page, 'Another setting or rule');
-  await variant.getByLabel('What the variant does differently').selectOption('set');
+  await variant.getByLabel('What changes in the variant').selectOption('set');
   const input = variant.getByRole('combobox', { name: 'Setting' });
   await input.fill('min-ts-interval');
   await variant.getByRole('option', { name: /cdc\.min-ts-interval/ }).click();

@@ -15,8 +15,8 @@ test('pictures of the story and of the open tool are saved, as PNG and as SVG', 
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   for (const [pane, format, magic] of [
-    ['Story', 'PNG', '\x89PNG'],
-    ['Story', 'SVG', '<svg'],
+    ['Scenario', 'PNG', '\x89PNG'],
+    ['Scenario', 'SVG', '<svg'],
     ['Tools', 'PNG', '\x89PNG'],
     ['Tools', 'SVG', '<svg'],
   ] as const) {
@@ -42,13 +42,13 @@ freshTest(
       await page.getByRole('button', { name: `Save ${what}` }).click();
       return readFileSync(await (await saving).path(), 'utf8');
     };
-    expect(await saved('Story as PNG')).toMatch(/^.PNG/);
+    expect(await saved('Scenario as PNG')).toMatch(/^.PNG/);
     const tags = await page.evaluate(
       (svg) =>
         [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('*')].map(
           ({ tagName }) => tagName,
         ),
-      await saved('Story as SVG'),
+      await saved('Scenario as SVG'),
     );
     expect(tags).toEqual(expect.arrayContaining(['text', 'rect', 'image']));
     expect(tags.filter((tag) => ['parsererror', 'foreignObject'].includes(tag))).toEqual([]);

@@ -185,7 +185,9 @@ test('a tab that is open across a deploy keeps its run, also when it is reloaded
   // The site has the tab's files, even if the browser drops its copies.
   await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE_NAME},`);
+  await expect(page.getByRole('dialog')).toContainText(
+    `A link replays the run exactly in this release, ${RELEASE_NAME}.`,
+  );
   expect(await momentOf(page)).toEqual(sent.moment);
   await page.reload({ waitUntil: 'commit' });
   await expect(onward(page)).toBeVisible();
@@ -207,7 +209,9 @@ test('where a deploy replaces all files, an open tab keeps its own, and is told 
   replaceWith(nextBuild);
   await updateWorker(page);
   await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText(`A link names its release, ${RELEASE_NAME},`);
+  await expect(page.getByRole('dialog')).toContainText(
+    `A link replays the run exactly in this release, ${RELEASE_NAME}.`,
+  );
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
     'installed',
   );

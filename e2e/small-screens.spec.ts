@@ -19,7 +19,7 @@ test('on a phone on its side a tool opens with the whole height, and the stage c
   await expect(page.locator('.stage')).toBeHidden();
   for (const part of ['[data-caption]', '.story-play', '.dock-tool'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: 'Use the whole height' }).click();
+  await page.getByRole('button', { name: 'Use the full height' }).click();
   await expect(page.locator('.stage')).toBeVisible();
 });
 

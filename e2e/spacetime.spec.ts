@@ -53,7 +53,7 @@ test('the mouse goes from message to message, and chooses which kinds are drawn'
   await messages.getByRole('button', { name: 'Previous message' }).click();
   await expect.poll(at).toBeLessThan(next);
 
-  const none = messages.getByText(/^No message in these/);
+  const none = messages.getByText(/^No messages in this/);
   await expect(none).toHaveCount(0);
   await messages.getByRole('button', { name: 'Kinds' }).click();
   const kinds = page.getByRole('dialog', { name: 'Messages to show' }).getByRole('checkbox');

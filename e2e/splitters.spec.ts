@@ -39,7 +39,7 @@ test('the dock is resized by pointer and by keys, within bounds, and stays so af
   await expect(copyLink(page)).toBeEnabled();
   await expect.poll(dock).toBe(most);
 
-  await typeIntoPalette(page, 'Restore the height of the tools');
+  await typeIntoPalette(page, 'Reset the height of the tools panel');
   await expect.poll(dock).toBe(before);
 });
 

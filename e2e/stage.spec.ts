@@ -22,11 +22,11 @@ for (const [name, width, height, letters] of partOf([
       await expect.poll(size).toBeGreaterThan(letters);
       await expect(page.locator('.story-play')).toBeHidden();
       await expect(page.getByRole('tablist')).toBeHidden();
-      await expect(page.getByRole('button', { name: /^Fast/ })).toBeVisible();
+      await expect(page.getByRole('button', { name: /^Shortened/ })).toBeVisible();
       await page.keyboard.press('ArrowRight');
       await expect(page.locator(caption)).toContainText('needs two votes');
       await page.keyboard.press('ArrowRight');
-      await expect(page.locator(caption)).toContainText('No write was lost');
+      await expect(page.locator(caption)).toContainText('No writes were lost');
       await page.keyboard.press('ArrowLeft');
       await expect(page.locator(caption)).toContainText('needs two votes');
       await page.mouse.move(300, 300);

@@ -3,10 +3,10 @@ import { choose, expect, openAt, seek, test, thing, until, upstream } from './he
 /** Stores come and go with a click, as operators do it with `pd-ctl` and `tiup`. */
 test('a new store takes the place of one that is taken out of service', async ({ page }) => {
   await openAt(page, 'ycsb-a', '1s', 'servers');
-  await choose(page, thing(page, /^Zone 2/), 'Add a store in zone 2');
+  await choose(page, thing(page, /^AZ 2/), 'Add a store in AZ 2');
   await until(page, 'a fourth store', (frame) => frame.stores.some(({ id }) => id === 4));
   await seek(page, '2s');
-  await choose(page, thing(page, /^store 2$/), 'Take store 2 out of service');
+  await choose(page, thing(page, /^store 2$/), 'Scale in store 2');
   const frame = await until(page, 'an empty store 2', (now) =>
     now.stores.some(({ id, service }) => id === 2 && service === 'Tombstone'),
   );

@@ -27,7 +27,7 @@ async function watchCopies(page: Page): Promise<() => Promise<string[]>> {
 }
 
 /** How far the saved PNG is from a screenshot within `part`: the largest difference in the mean green (0 to 255) of an 8 px square. */
-async function differenceOf(page: Page, pane: 'Story' | 'Tools', part: string): Promise<number> {
+async function differenceOf(page: Page, pane: 'Scenario' | 'Tools', part: string): Promise<number> {
   await expect(page.locator(part)).toBeVisible();
   await fetched(page);
   await painted(page);
@@ -65,9 +65,9 @@ async function differenceOf(page: Page, pane: 'Story' | 'Tools', part: string): 
 }
 
 for (const [name, link, pane, part] of [
-  ['an election', '#/a-store-dies?t=4.4s&tool=log', 'Story', '.story-body'],
-  ['transactions @full', '#/txn-bank?t=4.5s', 'Story', '.story-body'],
-  ['a lesson @full', '#/design/basics/1?stop=4', 'Story', '.write-scene'],
+  ['an election', '#/a-store-dies?t=4.4s&tool=log', 'Scenario', '.story-body'],
+  ['transactions @full', '#/txn-bank?t=4.5s', 'Scenario', '.story-body'],
+  ['a lesson @full', '#/design/basics/1?stop=4', 'Scenario', '.write-scene'],
   ['a scrolled log @full', '#/a-store-dies?t=8s&tool=log', 'Tools', '[role=log]'],
 ] as const)
   test(`a PNG looks like the screen of ${name}`, async ({ page }) => {
@@ -89,9 +89,9 @@ test('a picture of the story has its sentence and steps, but no verbs @full', as
   const copied = await watchCopies(page);
   await page.getByRole('button', { name: /^Share/ }).click();
 
-  expect((await save(page, 'Save Story as PNG')).subarray(1, 4).toString()).toBe('PNG');
+  expect((await save(page, 'Save Scenario as PNG')).subarray(1, 4).toString()).toBe('PNG');
   const [written] = await copied();
-  for (const words of [...sentences, 'Zone 1']) expect(written).toContain(squeezed(words));
+  for (const words of [...sentences, 'AZ 1']) expect(written).toContain(squeezed(words));
   expect(written).not.toContain(squeezed('Kill capture'));
 });
 
@@ -106,10 +106,10 @@ for (const [screen, link, key, parts] of [
     await expect(page.locator(parts).first()).toBeVisible();
     const copied = await watchCopies(page);
     await page.getByRole('button', { name: /^Share/ }).click();
-    await save(page, 'Save Story as PNG');
+    await save(page, 'Save Scenario as PNG');
     const [written] = await copied();
     for (const words of await page.locator(parts).allInnerTexts()) expect(written).toContain(squeezed(words));
-    expect((await save(page, 'Save Story as SVG')).toString()).toContain('>Simulated · ');
+    expect((await save(page, 'Save Scenario as SVG')).toString()).toContain('>Simulated · ');
     await expect(page.getByRole('button', { name: 'Record' })).toHaveCount(0);
   });
 
@@ -117,7 +117,7 @@ test('an SVG keeps a log’s commit lines, and the hatching of a dead store @ful
   await open(page, '#/a-store-dies?t=4s&log=6');
   await expect(page.locator('.log-entries [data-commit]')).toHaveCount(3);
   await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Story as SVG')).toString();
+  const svg = (await save(page, 'Save Scenario as SVG')).toString();
   expect(svg.match(/<rect [^>]* width="2\.5"/g)).toHaveLength(3);
   expect(svg).toContain('fill="url(#hatching-');
   expect(svg).not.toContain('"NaN"');
@@ -127,7 +127,7 @@ test('a picture shows the scope that each cluster has @full', async ({ page }) =
   await open(page, '#/ckpt-global-vs-partial?t=2.99s');
   await expect(page.locator('.streams-head > label select')).toHaveCount(2);
   await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Story as SVG')).toString();
+  const svg = (await save(page, 'Save Scenario as SVG')).toString();
   expect(svg.replaceAll(/<[^>]*>/g, ' ').match(/(?<=scope +)\w+/g)).toEqual(['global', 'view']);
 });
 
@@ -190,7 +190,7 @@ test('an embedded story fits its frame and answers a verb', async ({ page }) => 
   await seek(page, '18s');
   await expect(page.locator('[data-caption]')).toContainText('behind');
   await page.screenshot({ path: test.info().outputPath('embed.png') });
-  for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/, /^HLC/, 'Undo'])
+  for (const verb of [/^Split/, /^Merge/, /^Transfer leader/, /^Kill capture/, /^HLC/, 'Undo'])
     await expect(page.getByRole('button', { name: verb })).toBeInViewport({ ratio: 1 });
   expect(await badLabels(page)).toEqual([]);
 });

@@ -23,18 +23,18 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await open(page, '');
   await pause(page);
   await seek(page, '3.01s');
-  await expect(caption(page)).toHaveText('Follow one write down to the second cluster.');
+  await expect(caption(page)).toHaveText('Follow one write to the downstream cluster.');
   await expect(page.getByText(/^put “ok…” at ts 2\s564 · \d+$/)).toBeVisible();
   await expect(page.locator('.stage-clock')).toHaveText([/^2\s\d{3} · \d+$/, /·/, /·/]);
   await expect(page.locator('[data-messages]')).not.toHaveAttribute('data-messages', '0');
   await seek(page, '4.6s');
-  await expect(caption(page)).toContainText('Store 3 has died. Regions 3 and 6 have no leader');
+  await expect(caption(page)).toContainText('Store 3 has crashed. Regions 3 and 6 have no leader');
   await expect(button(page, /^Region \d, store 1, no leader$/)).toHaveCount(2);
-  await expect(page.getByText(/^\d writes? waits?$/)).toHaveCount(2);
+  await expect(page.getByText(/^\d writes? waiting$/)).toHaveCount(2);
   await seek(page, '6.5s');
   await expect(page.locator('.stage-pill')).toHaveCount(0);
   await expect(caption(page)).toContainText('Six writes waited, the slowest 1.3 s.');
-  await expect(page.getByRole('row', { name: /^Writes that waited 6 none$/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: /^Stalled writes 6 none$/ })).toBeVisible();
   await page.keyboard.press('ArrowLeft');
   await expect(caption(page)).toContainText('two votes of three');
 });
@@ -44,23 +44,23 @@ test('each verb is answered with its steps and a measured sentence @full', async
   for (const [verb, steps, sentence] of [
     [
       /^Split Region 4/,
-      /cut on store 1 \+[\d.]+ ms/,
-      /^You split Region 4\. A test write, sent just then, had to try again: \d+ ms, not the usual [\d.]+\.$/,
+      /applied on store 1 \+[\d.]+ ms/,
+      /^You split Region 4\. A test write at that time had to retry and took \d+ ms instead of the normal [\d.]+\.$/,
     ],
     [
       /^Merge 4 into 5/,
-      /ranges joined \+\d+ ms/,
-      /^You merged Region 4 into 5\. A test write, sent just then, had to try again: [\d.]+ ms, not the usual [\d.]+\./,
+      /merge committed \+\d+ ms/,
+      /^You merged Region 4 into 5\. A test write at that time had to retry and took [\d.]+ ms instead of the normal [\d.]+\./,
     ],
     [
-      /^Move leader 4 to store 3/,
-      /it leads \+[\d.]+ ms/,
-      /^You moved the leader of Region 4 to store 3\. A test write, sent just then, took .* Region 4’s writes now take [\d.]+ ms longer/,
+      /^Transfer leader 4 to store 3/,
+      /it becomes leader \+[\d.]+ ms/,
+      /^You transferred the leader of Region 4 to store 3\. A test write at that time took .* Writes to Region 4 now take [\d.]+ ms longer/,
     ],
     [
       /^Kill capture B/,
-      /its lease runs out \+[\d.]+ s/,
-      /^You killed capture B\. No write noticed, but the downstream cluster fell [\d.]+ s behind\.$/,
+      /its lease expires \+[\d.]+ s/,
+      /^You killed capture B\. Writes were unaffected, but the downstream cluster fell [\d.]+ s behind\.$/,
     ],
   ] as const) {
     await clickAndSeek(page, verb, '13.6s');
@@ -92,11 +92,11 @@ test('a click ends the script, and Undo takes quick clicks back one by one', asy
 
 test('clicks during slow motion all act, and the last gets the answer', async ({ page }) => {
   await openFirst(page, '10s');
-  for (const verb of [/^Move leader/, /^Split/, /^Merge/]) await button(page, verb).click();
+  for (const verb of [/^Transfer leader/, /^Split/, /^Merge/]) await button(page, verb).click();
   await expect(caption(page)).toContainText(/^You merged Region 4 into 5\./);
   await pause(page);
   await seek(page, '13s');
-  await expect(page.getByRole('columnheader', { name: 'Since your click' })).toBeVisible();
+  await expect(page.getByRole('columnheader', { name: 'Since your action' })).toBeVisible();
   const commands = await page.evaluate(() => window.raftide.commands());
   expect(
     commands
@@ -125,7 +125,7 @@ test('a click chooses the target of the verbs, and a second one opens its menu',
   const follower = button(page, /^Region 2, store 1/);
   await follower.click();
   await expect(button(page, /^Split Region 2/)).toBeVisible();
-  await expect(button(page, /^Move leader 2 to store 1/)).toBeVisible();
+  await expect(button(page, /^Transfer leader 2 to store 1/)).toBeVisible();
   await button(page, /^Capture A, owner/).click();
   await expect(button(page, /^Kill capture A/)).toBeVisible();
   await expect(button(page, /^Split Region 2/)).toBeVisible();
@@ -152,10 +152,10 @@ test('the keyboard reaches the stage in one stop, and moves within it by arrows'
 
 test('a verb that cannot work stays in place and says why', async ({ page }) => {
   await open(page, '#/rawkv-case-1?t=1s&look=story');
-  await expect(button(page, /^Move leader only one replica/)).toBeDisabled();
+  await expect(button(page, /^Transfer leader only one replica/)).toBeDisabled();
   await open(page, '#/hot-region?t=2s&look=story');
   await button(page, /^Kill capture none here/).click({ force: true });
-  await expect(page.getByText('Kill capture is not possible now')).toBeVisible();
+  await expect(page.getByText('Kill capture is unavailable')).toBeVisible();
 });
 
 test('the clocks can be switched to HLC, and a new leader then compares its own with its Region', async ({
@@ -165,16 +165,16 @@ test('the clocks can be switched to HLC, and a new leader then compares its own 
   await (await openMenu(page)).getByRole('button', { name: /^HLC/ }).click();
   await page.keyboard.press('Escape');
   await expect(page.getByText('HLC: physical · logical')).toBeVisible();
-  await expect(page.getByText('Each store counts on from PD’s time.')).toBeVisible();
+  await expect(page.getByText('Each store runs its own clock, starting from PD’s time.')).toBeVisible();
   await expect(caption(page)).toContainText('Your turn');
   expect((await frameOf(page)).at).toBe(10_000_000);
-  await clickAndSeek(page, /^Move leader/, '12s');
-  await expect(button(page, /^its clock is ahead already/)).toBeVisible();
+  await clickAndSeek(page, /^Transfer leader/, '12s');
+  await expect(button(page, /^its clock is already ahead/)).toBeVisible();
 });
 
 test('dragging the timeline seeks, and a step seeks to its moment', async ({ page }) => {
   await openFirst(page, '6.5s');
-  await button(page, /^it asks for votes/).click();
+  await button(page, /^it requests votes/).click();
   await expect(button(page, /^Region 6, store 1, candidate/)).toBeVisible();
   const box = await page.locator('.stage [data-seeker]').boundingBox();
   await page.mouse.click((box?.x ?? 0) + 10, (box?.y ?? 0) + 50);
@@ -207,7 +207,7 @@ for (const [name, width, height] of [
   test(`on ${name} all verbs are in sight, and nothing scrolls or is inaccessible`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openFirst(page, '4.6s');
-    for (const verb of [/^Split/, /^Merge/, /^Move leader/, /^Kill capture/])
+    for (const verb of [/^Split/, /^Merge/, /^Transfer leader/, /^Kill capture/])
       await expect(button(page, verb)).toBeInViewport({ ratio: 1 });
     const overflow = await page
       .getByRole('main')

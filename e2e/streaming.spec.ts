@@ -20,7 +20,7 @@ freshTest(
     expect(ofStreaming()).not.toEqual([]);
     await pause(page);
     await seek(page, '10.5s');
-    await expect(card('global', 'rich')).toHaveAccessibleName(/[5-9]\.\d s old .*waits for alike$/);
+    await expect(card('global', 'rich')).toHaveAccessibleName(/[5-9]\.\d s old .*waiting for alike$/);
     await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
     const shows = page.locator('.story-board-head').getByRole('group').first().getByRole('button');
     await shows.last().click();

@@ -60,7 +60,7 @@ test('both ways of replication follow when the leader is moved by keyboard @full
   const maps = page.getByRole('figure', { name: /paid cop/ });
   const copies = () => maps.evaluateAll((all) => all.map((map) => map.ariaLabel?.split(' ')[0]).join());
   await expect.poll(copies).toBe('3,2');
-  await page.getByRole('button', { name: 'Move the leader to another voter' }).press('Enter');
+  await page.getByRole('button', { name: 'Transfer the leader to another voter' }).press('Enter');
   await page.getByRole('button', { name: 'Make store 5 the leader' }).press('Enter');
   await expect(page.locator('[data-caption]')).toContainText('You ');
   await page.evaluate(() => window.raftide.pause());
@@ -91,9 +91,9 @@ test('a story skips its quiet stretch, steps back and on, and ends with its resu
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   const result = page.getByRole('complementary', { name: 'Result' });
-  await expect(result).toContainText(/were stamped 2\s998\s·\s0 and then 2\s998\s·\s1; all \d+ checks/);
+  await expect(result).toContainText(/got timestamps 2\s998\s·\s0 and then 2\s998\s·\s1; all \d+ checks/);
   await result.getByRole('button', { name: /^Next: / }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('(HLC): a split');
   await page.goto('./#/a-store-dies?t=10s&look=story');
-  await expect(page.getByRole('link', { name: 'Begin the course' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Start the course' })).toBeVisible();
 });

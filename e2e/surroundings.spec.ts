@@ -11,11 +11,11 @@ noisy(
     const before = await momentOf(page);
     await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
     await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await expect(page.getByRole('alertdialog', { name: 'A part of the page did not arrive' })).toBeVisible();
+    await expect(page.getByRole('alertdialog', { name: 'Part of the page failed to load' })).toBeVisible();
     await page.unrouteAll();
     await Promise.all([
       page.waitForEvent('load'),
-      page.getByRole('button', { name: 'Load the page again' }).click(),
+      page.getByRole('button', { name: 'Reload the page' }).click(),
     ]);
     await expect.poll(() => momentOf(page)).toEqual(before);
   },
@@ -68,7 +68,7 @@ test('a worker that ends without a word is noticed, and the run goes on in a new
   await seek(page, '3s');
   const before = await momentOf(page);
   await page.workers()[0]?.evaluate(() => void setTimeout(() => self.close()));
-  const dialog = page.getByRole('alertdialog', { name: 'The browser has ended the simulation' });
+  const dialog = page.getByRole('alertdialog', { name: 'The browser stopped the simulation' });
   await expect(dialog).toBeVisible();
   expect(await page.evaluate(() => window.raftide.seek(1))).toMatchObject({ ok: false });
   await dialog.getByRole('button').click();
@@ -85,7 +85,7 @@ for (const [what, part, hash, shown] of [
     await page.route(`**/assets/${part}-*`, (route) => route.fulfill({ status: 404 }));
     await open(page, '');
     await page.goto(`./${hash}`);
-    const again = page.getByRole('button', { name: 'Load the page again' });
+    const again = page.getByRole('button', { name: 'Reload the page' });
     await expect(again).toBeVisible();
     await page.unrouteAll();
     await Promise.all([page.waitForEvent('load'), again.click()]);
@@ -101,7 +101,7 @@ test('when the worker of one’s own layout ends, the layouts go on in a new one
     .workers()
     .at(-1)
     ?.evaluate(() => void setTimeout(() => self.close()));
-  await page.getByRole('alertdialog', { name: 'The browser has ended' }).getByRole('button').click();
+  await page.getByRole('alertdialog', { name: 'The browser stopped' }).getByRole('button').click();
   await expect(layouts).toContainText('Running');
   await expect(layouts).not.toHaveText((await layouts.textContent()) ?? '', { timeout: 45_000 });
   await expect(page).toHaveURL(/#\/layouts\?of=one-write$/);
@@ -113,7 +113,7 @@ test('when the engine’s worker ends, the builder comes back with its edits @fu
   await page.getByRole('button', { name: 'More Regions' }).click();
   await expect(builder).toContainText('seven Regions', { timeout: 45_000 });
   await page.workers()[0]?.evaluate(() => void setTimeout(() => self.close()));
-  await page.getByRole('alertdialog', { name: 'The browser has ended' }).getByRole('button').click();
+  await page.getByRole('alertdialog', { name: 'The browser stopped' }).getByRole('button').click();
   await expect(builder).toContainText('seven Regions', { timeout: 45_000 });
 });
 
@@ -122,7 +122,7 @@ test('a run that would take too much memory stops, says so, and leaves the page 
   const workload = [{ kind: 'bank', id: 'w', threads: 1_000, accounts: 1_000, sumPercent: 100 }];
   await page.evaluate((scenario) => window.raftide.load(scenario), { v: 1, id: 'large', workload });
   await seek(page, '10s');
-  await expect(page.getByText('it has reached its memory limit')).toBeVisible();
+  await expect(page.getByText('has reached its memory limit')).toBeVisible();
 });
 
 test('window.raftide has its calls, and what it loads stands in the title and the address', async ({

@@ -13,9 +13,9 @@ test('a schema change is a gate that names the lag, and opens', async ({ page })
 
 test('a schema change and a capture that are added by mouse are in the link', async ({ page }) => {
   await open(page, '#/ddl-job-lock?t=1s&look=story');
-  await page.getByRole('button', { name: 'Change the table bank.accounts' }).click();
+  await page.getByRole('button', { name: 'Alter table bank.accounts' }).click();
   await expect(page.getByRole('menuitem', { name: 'Truncate accounts' })).toBeDisabled();
-  await page.getByRole('menuitem', { name: 'Add a column fee to accounts' }).click();
+  await page.getByRole('menuitem', { name: 'Add column fee to accounts' }).click();
   await expect(page.locator('[data-caption]')).toContainText('You ran ADD COLUMN on bank.accounts');
   await page.getByRole('button', { name: /^Capture B/ }).click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Add a capture/ }).click();

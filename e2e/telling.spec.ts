@@ -24,10 +24,12 @@ test('without a rule the page does not say that all is well', async ({ page }) =
   await openAt(page, 'half-committed', '9s');
   await expect(page.locator(caption)).toContainText('The sum has not changed.');
   await page.keyboard.press('b');
-  await page.getByRole('button', { name: 'Look around at the rule’s step' }).click({ timeout: 30_000 });
+  await page
+    .getByRole('button', { name: 'Explore the step where the rule applies' })
+    .click({ timeout: 30_000 });
   await expect(page.locator('[data-view=story]')).toBeVisible();
   await seek(page, '8.5s');
-  await expect(page.locator(caption)).toContainText('A guarantee is broken.');
+  await expect(page.locator(caption)).toContainText('An invariant is violated.');
   await expect(page.locator(caption)).not.toContainText('The sum has not changed');
 });
 
@@ -46,7 +48,7 @@ test('what a story is about is drawn large', async ({ page }) => {
 
 for (const [story, at, shown] of [
   ['mq-consumer', '2s', /Partition 0\d+ rows/],
-  ['fr-2-2-1', '1.5s', /Store 3agent.*2 paid copies/],
+  ['fr-2-2-1', '1.5s', /Store 3agent.*2 cross-AZ copies/],
 ] as const)
   test(`the story view of ${story} shows what its captions speak of @full`, async ({ page }) => {
     await openAt(page, story, at);

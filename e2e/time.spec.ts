@@ -33,7 +33,7 @@ async function act(page: Page, action: string): Promise<void> {
 const commands = (page: Page) => page.evaluate(() => window.raftide.commands());
 const flag = (page: Page, words: string | RegExp) =>
   page.locator('[data-command]').and(page.getByRole('button', { name: words }));
-const strip = (page: Page) => page.getByRole('slider', { name: 'Moment of the run' });
+const strip = (page: Page) => page.getByRole('slider', { name: 'Time in the run' });
 /** The seconds at the run strip's end. */
 const horizonOf = async (page: Page) => Number(await strip(page).getAttribute('max')) / 1_000;
 
@@ -125,7 +125,7 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(dialog.getByRole('alert')).toContainText('no action "explode"');
   await dialog.getByRole('textbox', { name: 'Action' }).fill('pause process=store-2');
-  await dialog.getByRole('textbox', { name: 'Moment' }).fill('2.5s');
+  await dialog.getByRole('textbox', { name: 'Time' }).fill('2.5s');
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   expect(await commands(page)).toEqual([{ at: 2.5, action: 'pause process=store-2' }]);
@@ -151,7 +151,7 @@ test('a click on the run strip goes to that moment; Script edits and removes a c
 
   await page.getByRole('button', { name: 'Edit: Kill store 1' }).click();
   const dialog = page.getByRole('dialog', { name: 'Kill a process' });
-  await dialog.getByRole('textbox', { name: 'Moment' }).fill('1s');
+  await dialog.getByRole('textbox', { name: 'Time' }).fill('1s');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect.poll(() => commands(page)).toEqual([{ at: 1, action: 'kill process=store-1' }]);
   await page.getByRole('button', { name: 'Remove: Kill store 1' }).click();
@@ -168,10 +168,10 @@ test('runs until a leader changes, a lag is above a bound, the log says somethin
 
   await page.locator('body').press('u');
   const dialog = page.getByRole('dialog', { name: 'Run until' });
-  await dialog.getByRole('radio', { name: 'the log says' }).check();
+  await dialog.getByRole('radio', { name: 'the log contains' }).check();
   await dialog.getByRole('button', { name: 'Go' }).click();
-  await expect(dialog.getByRole('alert')).toHaveText('Which words?');
-  await dialog.getByRole('textbox', { name: 'words of a log line' }).fill('checkpoint');
+  await expect(dialog.getByRole('alert')).toHaveText('Enter the text to find.');
+  await dialog.getByRole('textbox', { name: 'text to find in the log' }).fill('checkpoint');
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   await page.evaluate(() => window.raftide.idle());

@@ -3,29 +3,34 @@ import { chooseInTimers, expect, momentOf, open, test } from './helpers.ts';
 test('the switch runs the story again on production timers, and brings it back', async ({ page }) => {
   await open(page, '#/a-store-dies?t=6.3s');
   const sentence = page.locator('[data-caption]');
-  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 1\.3 s/);
+  await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest 1\.3 s/);
   const fast = await momentOf(page);
 
   await chooseInTimers(page, 'Production');
-  await expect(sentence).toHaveText(/^Store 3 has died\. .* the slowest 10\.6 s/, { timeout: 60_000 });
+  await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest 10\.6 s/, { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(63_000_000);
-  await expect(page.locator('.stage-span')).toHaveText([/^copies/, /^copies/, /^copies/, /^copies/]);
+  await expect(page.locator('.stage-span')).toHaveText([
+    /^replicates/,
+    /^replicates/,
+    /^replicates/,
+    /^replicates/,
+  ]);
   await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
-  await chooseInTimers(page, 'What the timers are');
+  await chooseInTimers(page, 'About the timeouts');
   await expect(page.locator('[data-view=timers]').getByRole('row', { name: /Election timeout/ })).toHaveText(
     /1 to 2 s\s*10 to 20 s/,
   );
 
-  await chooseInTimers(page, 'Fast');
+  await chooseInTimers(page, 'Shortened');
   await expect(sentence).toHaveText(/the slowest 1\.3 s/);
   expect(await momentOf(page)).toEqual(fast);
 });
 
 test('a story that stages a race says that it may not happen', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=0.1s');
-  await expect(page.getByRole('button', { name: /^Fast timers \+\d$/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Shortened timeouts \+\d$/ })).toBeVisible();
   await chooseInTimers(page, 'Production');
-  await expect(page.locator('[data-toast]')).toContainText('may not happen');
+  await expect(page.locator('[data-toast]')).toContainText('may not occur');
 });
 
 test('the builder runs its scenario again on the other timers', async ({ page }) => {
@@ -51,12 +56,12 @@ for (const [screen, address, width] of [
     await page.goto(`./${address}`);
     if (screen === 'a step') await page.locator('[data-lesson-explore]').click();
     const timers = page.locator('main [data-timers]:visible');
-    await expect(timers).toHaveText([/^(Timers: Fast|Fast timers)/]);
+    await expect(timers).toHaveText([/^(Timeouts: Shortened|Shortened timeouts)/]);
     await expect(timers).toBeInViewport({ ratio: 1 });
   });
 
 test('a broken rule names its timers', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=1s');
   await page.getByRole('button', { name: 'Now break it' }).click();
-  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText('Timers: Fast');
+  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText('Timeouts: Shortened');
 });

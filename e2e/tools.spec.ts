@@ -7,7 +7,7 @@ test('a click on a Region offers its actions, and the key of a split is drawn', 
   await openAt(page, 'a-store-dies', '2s', 'script');
   const bar = page.getByRole('toolbar');
   await thing(page, /^Region 2, keys/).click();
-  await expect(bar.getByRole('button')).toContainText(['Split', 'Merge', 'Move leader', 'Split at key']);
+  await expect(bar.getByRole('button')).toContainText(['Split', 'Merge', 'Transfer leader', 'Split at key']);
   await expect(inspector(page)).toContainText('idle PD schedulers');
   await expect(inspector(page)).toContainText(/resolved ts\d\s\d{3} · \d/);
   await bar.getByRole('button', { name: 'Split at key' }).click();
@@ -19,7 +19,7 @@ test('a click on a Region offers its actions, and the key of a split is drawn', 
   await expect(page.locator('.stage-boundary')).toContainText(['e', 'hat', 'i']);
 
   await thing(page, /^Region 5, keys/).click();
-  await bar.getByRole('button', { name: 'Move leader' }).click();
+  await bar.getByRole('button', { name: 'Transfer leader' }).click();
   await expect(commands.filter({ hasText: 'test-of-region-5' })).toContainText('test write');
   await expect(commands.filter({ hasText: 'yours' })).toHaveCount(2);
 });
@@ -28,9 +28,9 @@ test('on a laptop Servers shows three zones, and Heatmap names its grey', async 
   await page.setViewportSize(LAPTOP);
   await openAt(page, 'a-store-dies', '2s');
   const servers = await openTool(page, 'Servers');
-  await expect(servers.getByRole('region', { name: 'Zone 3', exact: true })).toBeInViewport({ ratio: 0.99 });
+  await expect(servers.getByRole('region', { name: 'AZ 3', exact: true })).toBeInViewport({ ratio: 0.99 });
   const heat = await openTool(page, 'Heatmap');
-  await heat.getByRole('button', { name: 'age of resolved ts' }).click();
+  await heat.getByRole('button', { name: 'resolved ts lag' }).click();
   await expect(heat.getByRole('listitem').first()).toHaveText('not captured');
 });
 
@@ -43,7 +43,7 @@ test('on a laptop a tool opens with half the height, and can have all but the se
   const height = async () => (await rules.boundingBox())?.height;
   expect(await height()).toBeGreaterThanOrEqual(LAPTOP.height / 2);
   await expect(page.locator('.stage [data-ref="peer:1@3"]')).toBeInViewport({ ratio: 0.8 });
-  await page.getByRole('button', { name: 'Use the whole height' }).click();
+  await page.getByRole('button', { name: 'Use the full height' }).click();
   await expect.poll(height).toBeGreaterThan(500);
   for (const part of ['[data-caption]', '.story-play', '.run-strip'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
@@ -77,5 +77,5 @@ test('Basics draws the leader that has moved, and the Region that takes no write
   await open(page, '#/design/basics/5?stop=4');
   await expect(thing(page, /^Region 1, store 2/)).toHaveText(/^leader · \d+\/s$/);
   await open(page, '#/design/basics/6?stop=2');
-  await expect(page.locator('.stage-pill')).toHaveText('closed to writes');
+  await expect(page.locator('.stage-pill')).toHaveText('rejecting writes');
 });

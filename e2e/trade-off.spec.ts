@@ -48,7 +48,9 @@ test('Trade-off shows a dial, the sentence follows a drag, and Back restores the
 }) => {
   await openAt(page, 'a-store-dies', '4.5s');
   await openTradeOff(page);
-  await expect(sentence(page)).toContainText('timeout of 1 s, a store’s death stops service for 1.4 s');
+  await expect(sentence(page)).toContainText(
+    'timeout of 1 s, a store crash makes writes unavailable for 1.4 s',
+  );
   await drag(page, [0.5, 0.1, 0.7]);
   await expect(sentence(page)).toContainText('timeout of 2 s');
   await page.mouse.up();
@@ -64,9 +66,9 @@ test('Trade-off shows a dial, the sentence follows a drag, and Back restores the
 test('choosing the chosen point again keeps its curve open, and whole at 200 % zoom', async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 470 });
   const demo = await demoOn(page, '#/fr-vs-leader?t=0.2s&vary');
-  await expect(sentence(page)).toContainText('agents cut');
+  await expect(sentence(page)).toContainText('agents reduce');
   await expectWholeLabels(page, 'the curve');
-  expect(await demo.point('2')).toContain('agents cut');
+  expect(await demo.point('2')).toContain('agents reduce');
   // Make the window taller, so that it has room for the table.
   await page.setViewportSize({ width: 960, height: 700 });
   const dot = button(page, '2 · by agents · Median replica lag · 1.7 ms');
@@ -81,14 +83,14 @@ test('after Kill capture the form proposes the lease, and a link restores the cu
   test.slow();
   await openAt(page, 'a-store-dies', '3s');
   await page.locator('[data-verb=kill]').click();
-  await openTool(page, 'A range of a setting');
+  await openTool(page, 'A range of values');
   await expect(page.getByRole('combobox', { name: 'Vary' })).toHaveValue('config.ticdc.sessionTtlUs');
   await page.getByLabel('Values').fill('3s, 3s');
   await expect(page.getByRole('alert')).toContainText('3s is given twice');
   await page.getByLabel('Values').fill('3s, 20s');
   await button(page, 'Run').click();
   await painted(page);
-  await expect(sentence(page)).toContainText(/lag is 3\.\d.s with your click and 1\.\d.s without/);
+  await expect(sentence(page)).toContainText(/lag is 3\.\d.s with your action and 1\.\d.s without/);
   await page.locator('[data-point="own:20s"][data-status=unfinished]').first().click();
   await open(page, new URL(await linkOf(page)).hash);
   await expect(sentence(page)).toContainText(/at 20.s, the run ended too early.*capture B/, {
@@ -102,7 +104,7 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   page,
 }) => {
   await openAt(page, 'first-light', '1s');
-  await openTool(page, 'A range of a setting');
+  await openTool(page, 'A range of values');
   await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
   await page.keyboard.press('Enter');
   await page.getByLabel('Values').fill('100,200,300,400');
@@ -130,7 +132,7 @@ test('a flat line offers the figure that moves, and the form warns of a doubtful
 
 test('a bad link opens its run with a warning', async ({ page }) => {
   await open(page, '#/one-write?t=1s&vary=--over%20nothing%3D1,2');
-  await expect(page.getByText('trade-off was left out: --over nothing=1')).toBeVisible();
+  await expect(page.getByText('trade-off in this link was ignored: --over nothing=1')).toBeVisible();
   expect((await momentOf(page)).at).toBe(1e6);
 });
 

@@ -18,7 +18,7 @@ test('a story follows its transaction to the sink, and a click follows another',
   await expect(page.locator('[data-wait]')).toHaveCount(1);
   await expect(strip(page).locator('[data-step=sink]')).toBeDisabled();
   await expect(page.locator('.txn-carried')).toHaveText('has both rows, but no commit yet');
-  await expect(page.locator('.stage-target')).toContainText('are still as before “pay”');
+  await expect(page.locator('.stage-target')).toContainText('are not yet updated by “pay”');
   expect((await axeOn(page).analyze()).violations).toEqual([]);
   await locks(page, /lock in memory of “rent”/).click();
   await seek(page, '3s');
@@ -55,7 +55,7 @@ test('a pill is inspected, locks another row and kills its own client', async ({
   await choose('Kill its client');
   await expect(sentence(page)).toContainText('You killed client-2');
   await seek(page, '2.3s');
-  await expect(sentence(page)).toContainText('3 locks have no client');
+  await expect(sentence(page)).toContainText('3 locks are orphaned');
   await expect(strip(page).locator('[data-end=abandoned]')).toHaveCount(2);
   await choose('Inspect');
   await expect(page.getByText('the client is down and its locks remain')).toBeVisible();
@@ -68,7 +68,9 @@ test('a held row makes others wait until it is committed, and one undo takes the
   await expect(page.locator('.txn-ledger')).toContainText('1000');
   await expect(page.locator('[data-view=tide]')).toBeVisible();
   await more(page, 'hold-row');
-  await expect(sentence(page)).toContainText(/You opened “hold” to lock account \d\. It had its lock after/);
+  await expect(sentence(page)).toContainText(
+    /You opened “hold” to lock account \d\. It acquired its lock after/,
+  );
   await pause(page);
   await page.getByRole('button', { name: 'Undo' }).click();
   await expect(strip(page)).toHaveCount(0);

@@ -19,7 +19,7 @@ test('two remedies are compared by mouse, and a link and a saved page have both'
   await expect(names).toHaveText([NAME, 'Kill capture B', 'Do nothing']);
   expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
 
-  const html = (await save(page, 'Save as a page')).toString();
+  const html = (await save(page, 'Save as HTML')).toString();
   expect(html).toContain('&lt;b>Evict&lt;/b> &amp; wait');
   expect(html).toMatch(/Timeline.*<svg.*Limitations of the model.*href="[^"]*tries=/s);
 
@@ -52,7 +52,7 @@ test('What would help? names the cause, and its search goes on after Cancel', as
   await expect(tool.locator('details[open] pre')).toContainText(/add evict-leader-scheduler.*Roll back/s);
   await tool.getByRole('button', { name: 'Try them too' }).click();
   await tool.getByRole('button', { name: 'Cancel' }).click();
-  await expect(tool.getByRole('status')).toHaveText('Not all tries have been played.');
-  await tool.getByRole('button', { name: 'Play the rest' }).click();
+  await expect(tool.getByRole('status')).toHaveText('Some mitigations have not been simulated.');
+  await tool.getByRole('button', { name: 'Run the rest' }).click();
   await expect(tool.getByRole('progressbar')).toBeVisible();
 });

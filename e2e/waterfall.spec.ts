@@ -86,7 +86,7 @@ for (const screen of SCREENS.slice(1)) {
       const scale = await page.evaluate(() => devicePixelRatio);
       await page.locator('.stage').click({ position: { x: left / scale + 20, y: top / scale + 4 } });
       await expect(answer(page)).toHaveText(LAG);
-      await expect(rows(page)).toContainText(['Usual lag', 'Capture B is down']);
+      await expect(rows(page)).toContainText(['Normal lag', 'Capture B is down']);
       expect((await axeOn(page).analyze()).violations).toEqual([]);
       const [sentences, link] = [await rows(page).allTextContents(), await linkOf(page)];
       await open(page);
@@ -109,7 +109,7 @@ test('a command’s line has its name on hover, on focus and on a tap', async ({
   await expect(name).toHaveText('kill store 3');
   await page.mouse.move(0, 0);
   await expect(name).toHaveText('');
-  await page.getByRole('slider', { name: 'Timeline' }).focus();
+  await page.getByRole('slider', { name: 'Playback bar' }).focus();
   await expect(name).toHaveText(/^split Region 4/);
   const finger = { pointerType: 'touch', pointerId: 1, clientX: line, clientY: y + 40 };
   await chart.dispatchEvent('pointerdown', finger);
@@ -123,15 +123,15 @@ test('Worst lag and the palette explain a lag that is over, until an action take
 }) => {
   const why = /is 2\.\d s behind: for about 1\.\d s, store 3 is down\.$/;
   await openAt(page, 'a-store-dies', '6s');
-  await page.getByRole('button', { name: 'Worst lag' }).click();
+  await page.getByRole('button', { name: 'Peak lag' }).click();
   await expect(answer(page)).toHaveText(why);
   await page.locator('.waterfall header').getByRole('button').click();
   await expect(answer(page)).toHaveCount(0);
-  await typeIntoPalette(page, 'Explain the worst lag');
+  await typeIntoPalette(page, 'Explain the peak lag');
   await expect(answer(page)).toHaveText(why);
   await seek(page, '1s');
   await act(page, 'kill process=store-1');
-  await expect(answer(page)).toContainText('The run has not had this lag');
+  await expect(answer(page)).toContainText('This lag spike has not happened');
 });
 
 test('Slowest write opens the write behind its figure, until an action takes that write back', async ({
@@ -143,7 +143,7 @@ test('Slowest write opens the write behind its figure, until an action takes tha
   await expect(answer(page)).toHaveText(/takes 1\.(2[5-9]|3[0-4]) s/);
   await seek(page, '2s');
   await act(page, 'kill process=store-1');
-  await expect(answer(page)).toContainText('The run has not made this write');
+  await expect(answer(page)).toContainText('This write has not happened');
 });
 
 test('a transaction has its phases, and can be followed on the stage', async ({ page }) => {
@@ -151,7 +151,7 @@ test('a transaction has its phases, and can be followed on the stage', async ({ 
   await page.getByRole('button', { name: 'Write latency' }).click();
   await page.getByRole('button', { name: 'Explain the slowest write' }).click();
   await expect(rows(page)).toContainText(['Get a start ts', 'Read', /Prewrite.*has locked account/]);
-  await page.getByRole('button', { name: 'Follow on the stage' }).click();
+  await page.getByRole('button', { name: 'Follow in the cluster diagram' }).click();
   await expect(page.getByRole('group', { name: 'Transactions' })).toContainText(
     /Transfer \d→\d.*rolled back/,
   );

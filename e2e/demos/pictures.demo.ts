@@ -187,7 +187,7 @@ test.describe('other screens', () => {
 
   test('the five designs', async ({ page }) => {
     await open(page, '#/first-light?t=3s');
-    await page.getByRole('button', { name: 'Lessons and stories', exact: true }).click();
+    await page.getByRole('button', { name: 'Lessons and scenarios', exact: true }).click();
     await page.waitForLoadState('networkidle');
     await keep(page, 'designs', page.locator('.design-cards'));
   });

@@ -5,7 +5,7 @@ const isRehearsal = process.argv.includes('--rehearse');
 const pace = isRehearsal ? 0.1 : 1;
 
 const SCENES = [
-  { story: 'ycsb-a', at: '2s', caption: 'RawKV CDC copies every write.', verbs: ['move'] },
+  { story: 'ycsb-a', at: '2s', caption: 'RawKV CDC replicates every write.', verbs: ['move'] },
   { story: 'capture-joins', at: '9s', caption: 'TiCDC shares tables among captures.', verbs: ['kill-owner'] },
   {
     story: 'dr-undo',
@@ -22,7 +22,7 @@ const SCENES = [
   {
     story: 'fr-vs-leader',
     at: '2s',
-    caption: 'An agent passes entries on in its zone.',
+    caption: 'An agent relays entries within its zone.',
     verbs: ['cut-agent'],
   },
 ];

@@ -17,7 +17,7 @@ const talk = {
 const demo = await openDemo(talk, { at: '3s', theme: 'dark', size: { width: 1280, height: 720 }, ...haste });
 try {
   await demo.record('talk.mp4', { fps: isRehearsal ? 5 : 30 });
-  await demo.caption('Three zones, six Regions, and two captures that copy every write.');
+  await demo.caption('Three availability zones, six Regions, and two captures that replicate every write.');
   await demo.play('1s');
 
   await demo.caption('A Region that has grown is [[region:2|split in two]].');
@@ -29,12 +29,12 @@ try {
   await demo.caption('A leader moves to the zone of the client.');
   console.log(await demo.moveLeader({ region: 3, store: 1 }));
 
-  await demo.caption('And when [[process:capture-b|a capture]] dies?');
+  await demo.caption('And when [[process:capture-b|a capture]] crashes?');
   console.log(await demo.killCapture({ capture: 'capture-b' }));
   await demo.picture('talk.png');
 
   const report = await demo.raftide.report();
-  console.log(report.ok ? 'Every check held.' : 'The run did not pass.');
+  console.log(report.ok ? 'All checks passed.' : 'The run did not pass.');
 } finally {
   await demo.close();
 }

@@ -8,9 +8,9 @@ const VISIT_MS = 30_000;
 const ANSWER_MAX_MS = 60_000;
 /** Each verb's button, and how the sentence that marks its click begins. */
 const VERBS = [
-  { name: 'Split', mark: /^You (asked to )?split/ },
-  { name: 'Merge', mark: /^You (asked to )?merge/ },
-  { name: 'Move leader', mark: /^You (asked to )?move/ },
+  { name: 'Split', mark: /^You (asked PD to )?split/ },
+  { name: 'Merge', mark: /^You (asked PD to )?merge/ },
+  { name: 'Transfer leader', mark: /^You (asked PD to )?transfer/ },
   { name: 'Kill capture', mark: /^You killed/ },
 ];
 

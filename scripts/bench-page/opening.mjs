@@ -85,7 +85,7 @@ export async function measureSwitch(newPage) {
       return performance.now() - from;
     };
     line(`Production, clicked at ${at}`, await switchTo(/^Production/), 'ms');
-    line(`back to Fast / the link to ${at}`, (await switchTo(/fast/i)) / linkMs, '', { max: 0.25 });
+    line(`back to Shortened / the link to ${at}`, (await switchTo(/shortened/i)) / linkMs, '', { max: 0.25 });
     await page.close();
   }
 }

@@ -42,10 +42,10 @@ export const measureSizes: Section = async (newPage) => {
     await page.evaluate(() => window.raftide.pause().then(() => window.raftide.seek('4.5s')));
     await step('What would help?', async () => {
       await button('What would help?').click();
-      await button('Save as a page').waitFor();
+      await button('Save as HTML').waitFor();
     });
     await step('write-up', () =>
-      Promise.all([page.waitForEvent('download'), button('Save as a page').click()]),
+      Promise.all([page.waitForEvent('download'), button('Save as HTML').click()]),
     );
     await page.close();
   }

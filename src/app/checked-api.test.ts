@@ -33,7 +33,7 @@ const looped: Record<string, unknown> = {};
 looped['self'] = looped;
 
 test.each<[Name, unknown[], string]>([
-  ['load', [7], 'spec: expected the id of a story, a link, or a scenario document, got 7'],
+  ['load', [7], 'spec: expected a scenario ID, a link, or a scenario document, got 7'],
   ['seek', [], `at: ${TIME}, got nothing`],
   ['seek', [null], `at: ${TIME}, got null`],
   ['seek', [NaN], `at: ${TIME}, got NaN`],

@@ -59,7 +59,7 @@ const textOrObject = (expected: string) =>
     typeof input === 'string' || (typeof input === 'object' && input !== null) ? input : undefined,
   );
 
-const runSpec = textOrObject('the id of a story, a link, or a scenario document');
+const runSpec = textOrObject('a scenario ID, a link, or a scenario document');
 const actionSpec = textOrObject('an action such as "kill process=store-1", or the same as an object');
 
 /** Accepts a time. A bare number means seconds here, unlike in the npm package. */

@@ -84,7 +84,8 @@ export async function playUntil(
     if (playback.watch === watch) playback.watch = null;
     return watch.met === null ? whyNot(page) : ok(watch.met);
   }
-  if (goal === 'outcome' && store.getState().episode === null) return fail('nothing was done to the run yet');
+  if (goal === 'outcome' && store.getState().episode === null)
+    return fail('no action has been applied to the run yet');
   const end = (state: UiState) => (goal === 'outcome' ? (state.experiment?.closedAt ?? Infinity) : goal);
   const { episode } = store.getState();
   if (goal === 'outcome') store.setState({ heldEpisode: episode });

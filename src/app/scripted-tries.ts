@@ -26,11 +26,12 @@ export async function compareTries(page: Page, wanted?: Wanted | null): Promise<
   if (!shown.ok) return shown;
   if (wanted?.texts.length === 0) await addRemedies(page, 'likely');
   const open = openTriesOn(page);
-  if (open === null) return fail('the page has no tries; expected { at, tries }');
+  if (open === null) return fail('the page has no mitigations; expected { at, tries }');
   const { request, incident, tries, all } = open;
   const runner = TriesRunner.of(page);
   const report = await runner.play(request);
-  if (report === null) return fail(runner.store.getState().error ?? 'the tries were cancelled or changed');
+  if (report === null)
+    return fail(runner.store.getState().error ?? 'the mitigations were canceled or changed');
   const link = await page.link();
   return ok(
     await comparisonOfTries(

@@ -78,7 +78,7 @@ test('without captures nothing is promised, and the worst lag is the present one
 
 test('without a majority no election is promised', () => {
   const { tell, steps } = momentOf(FIRST, 3.5, '3s kill process=store-1', '3s kill process=store-2');
-  expect(tell().plain).toContain('No Region has a majority of replicas: store 1 and store 2 are down.');
+  expect(tell().plain).toContain('Every Region has lost quorum: store 1 and store 2 are down.');
   expect(steps()).toEqual(['store 2 dies']);
 });
 

@@ -64,7 +64,7 @@ test('a click does not borrow the steps of an earlier one', () => {
 test('the last of several clicks keeps its own steps', () => {
   // The owner's write to the paused member of PD times out, so capture A resigns and is elected again.
   expect(stepsOf(FIRST, 4.5, '1.5s pause process=pd-3', '2s kill process=capture-b')).toMatch(
-    /^capture B dies, its lease runs out, capture A is the owner, capture A scans/,
+    /^capture B crashes, its lease expires, capture A is the owner, capture A scans/,
   );
   expect(stepsOf(FIRST, 3.6, '1.5s kill process=capture-b', '2s kill process=store-3')).toMatch(
     /^store 3 dies, store \d times out/,
@@ -116,11 +116,11 @@ function litRows(story: ScenarioDoc, seconds: number, ...clicks: string[]): stri
 }
 
 test('retries light only their own row', () => {
-  expect(litRows(storyOf('ycsb-a'), 4, '2s splitRegion region=1')).toEqual(['Writes retried']);
+  expect(litRows(storyOf('ycsb-a'), 4, '2s splitRegion region=1')).toEqual(['Retried writes']);
 });
 
 test('a wait of seconds against its absence is lit before the experiment is decided', () => {
-  expect(litRows(FIRST, 3.5, '2s kill process=store-1')).toEqual(['Slowest write', 'Writes that waited']);
+  expect(litRows(FIRST, 3.5, '2s kill process=store-1')).toEqual(['Slowest write', 'Stalled writes']);
 });
 
 test('a cut-off leader is not said to be gone', () => {
@@ -224,7 +224,7 @@ test('a violation that the run had before a click is not told as its result', ()
   const engine = checkedEngineOf(doc);
   engine.advance(now);
   expect(engine.marks().some(({ kind, at }) => kind === 'violation' && at > 4_460_000)).toBe(true);
-  expect(narrateRun(engine, story).plain).toMatch(/A guarantee was broken earlier\.$/);
+  expect(narrateRun(engine, story).plain).toMatch(/An invariant was violated earlier\.$/);
 });
 
 test('no Region of the sorter is the lowest while one without a stream holds the watermark', () => {
@@ -250,7 +250,7 @@ test('the worst age names the view that it leaves out', () => {
   const own = measured(must(scenarioOfLesson({ design, step: 5 }), 'a step'), 0, 4 * US_PER_S);
   expect(
     designComparisonRows(design, designComparisonColumns({ design, own, baseline: null }))[1]?.name,
-  ).toBe('Worst age except alike');
+  ).toBe('Peak age except alike');
 });
 
 test('a former leader’s copies are not counted beside the new one’s', () => {
@@ -261,7 +261,7 @@ test('a former leader’s copies are not counted beside the new one’s', () => 
 
 test('the traffic without a click is not told as the traffic before it', () => {
   expect(say.designs.effects.trafficChanged(1, 3_700, 3_100)).toMatch(
-    /was 3\.1.kB a write, and would have been 3\.7/,
+    /was 3\.1.kB per write, and would have been 3\.7/,
   );
 });
 

@@ -106,6 +106,6 @@ test('a transfer by the script is not told as an election after a click', () => 
   const engine = engineOf(changedScenario(story, ['2s kill process=capture-b']));
   engine.advance(2.5 * US_PER_S);
   expect(narrateRun(engine, story).plain).toBe(
-    'You killed capture B. Its spans stand still until its lease runs out.',
+    'You killed capture B. Its spans are stalled until its lease expires.',
   );
 });

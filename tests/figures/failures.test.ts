@@ -28,7 +28,7 @@ test('refused writes are time without service, with their cause, until timestamp
   expect(plain).toMatch(
     /^You killed pd-1\. Writes to .* are failing because no timestamps are available: pd-1 is down\. In/,
   );
-  expect(plain).toContain(`In the whole run, ${service.failed} writes have failed or timed out.`);
+  expect(plain).toContain(`So far, ${service.failed} writes have failed or timed out.`);
   engine.advance(7 * US_PER_S);
   expect(engine.frame().outcome.service.gaps.filter(({ untilMs }) => untilMs === null)).toEqual([]);
 });

@@ -105,7 +105,7 @@ function wrongWords(
   const { at, doc } = engine;
   const { waitsUs } = engine.journal(at, at);
   const { failed } = recountWrites(records, stepsFrom, at, waitsUs);
-  const [, of, region] = /votes? of (\w+) to lead Region (\d+)/.exec(plain) ?? [];
+  const [, of, region] = /of (\w+) votes? to become leader of Region (\d+)/.exec(plain) ?? [];
   const voters = frame.peers.filter((peer) => peer.region === Number(region) && !peer.learner).length;
   const recent = recountWrites(records, at - 100 * US_PER_MS, at, waitsUs);
   const { gaps } = frame.outcome.service;
@@ -113,7 +113,7 @@ function wrongWords(
   // A write's gap begins with the write, and a transaction may have been backing off behind a lock by then.
   const underWayUs = doc.workload.some(writesRows) ? 4 * waitsUs : waitsUs;
   return [
-    failed > 0 && /no write noticed/i.test(plain) && 'failed writes are called unnoticed',
+    failed > 0 && /writes were unaffected/i.test(plain) && 'failed writes are called unnoticed',
     recent.failed > 0 &&
       !/fail/.test(plain) &&
       recent.waited === 0 &&
@@ -122,7 +122,7 @@ function wrongWords(
     of !== undefined && of !== NUMBERS[voters] && `Region ${region} has ${voters} voters`,
     gaps.some(({ fromMs, zone }) => fromMs * US_PER_MS < firstAt - (zone === null ? 0 : underWayUs)) &&
       'a gap precedes its fault',
-    /(?<![\d.])(\d[\d.]*\s\w+)(?:, not|,? against) \1\b|\b(\w+) writes? (?:waited instead of|failed or timed out, not) \2\b/i.test(
+    /(?<![\d.])(\d[\d.]*\s\w+)(?: instead of|, compared with| versus) \1\b|\b(\w+) writes? (?:stalled|failed or timed out,) instead of \2\b/i.test(
       plain,
     ) && 'a figure is set against itself',
     plain.includes('store 101') && 'a store is named that is drawn nowhere',

@@ -93,7 +93,7 @@ export function expectTrueRange({ engine, records }: RecordedRun, range: TimeRan
   const rows = timeRangeTableRows([figures], { design: null, hasReads: true });
   const printed = (name: string) =>
     read(rows.find((row) => row.name === name)?.cells[0]?.split('·')[0] ?? '0')?.value;
-  expect([printed('Writes · a second'), printed('Attempts aborted')], where).toEqual([
+  expect([printed('Writes · per second'), printed('Attempts aborted')], where).toEqual([
     right.answered,
     right.abortedAttempts,
   ]);

@@ -111,16 +111,16 @@ function claimsOf(own: Counted, other: Counted): readonly (readonly [RegExp, ...
     new RegExp(source.replaceAll('TIME', time).replaceAll('COUNT', String.raw`([\w,]+)`), 'i');
   return [
     [
-      pattern('COUNT writes? waited(?: instead of COUNT)?, (?:for|the slowest) TIME'),
+      pattern('COUNT writes? stalled(?: instead of COUNT)?, (?:the slowest )?for TIME'),
       own.waited,
       other.waited,
       own.slowestUs,
     ],
-    [pattern('COUNT had no answer yet'), own.waiting],
+    [pattern('COUNT had no response yet'), own.waiting],
     [pattern('COUNT writes? failed or timed out'), own.failed],
-    [pattern('took TIME on average, not TIME'), own.meanUs, other.meanUs],
-    [pattern('usually took TIME, not TIME'), own.usualUs, other.usualUs],
-    [pattern('The lag reached TIME'), own.lagUs],
+    [pattern('took TIME on average instead of TIME'), own.meanUs, other.meanUs],
+    [pattern('typically took TIME instead of TIME'), own.usualUs, other.usualUs],
+    [pattern('Lag peaked at TIME'), own.lagUs],
     [pattern('fell TIME behind'), own.lagUs],
   ];
 }
@@ -195,9 +195,9 @@ function expectTrueSentence(run: RecordedRun, story: ScenarioDoc, laterUs: numbe
   const isOver = all.waiting + all.failed === 0;
   const reportedUs = Math.max(own.slowestUs ?? 0, allOthers.slowestUs ?? 0);
   if (isOver) expect(all.slowestUs ?? 0, plain).toBeLessThan(reportedUs + electionUs(doc) / 4);
-  if (isOver) expect(plain).not.toMatch(/no answer yet/);
+  if (isOver) expect(plain).not.toMatch(/no response yet/);
   if ((own.slowestUs ?? 0) > (other.slowestUs ?? 0) + electionUs(doc) / 2)
-    expect(plain).not.toMatch(/no write noticed|no difference/i);
+    expect(plain).not.toMatch(/writes were unaffected|no significant effect/i);
   return plain;
 }
 
@@ -341,7 +341,7 @@ test.each([
   [
     'a document with only defaults',
     '5s kill process=store-1',
-    /writes waited, the slowest 1\d\.\d\ss\. No write was lost\.$/,
+    /writes stalled, the slowest for 1\d\.\d\ss\. No writes were lost\.$/,
   ],
   ['the first screen on production timers', '9s kill process=capture-b', /fell 1\d\.\d\ss behind\.$/],
 ] as const)('in %s, “%s” has the same sentence and flow at any speed', (name, command, sentence) => {

@@ -26,14 +26,14 @@ const OF_WRITES: Readonly<Record<string, Rule>> = {
   'Slowest write': (column) => writesOf(column).slowestUs,
   'Mean write': (column) => writesOf(column).meanUs,
   'Write latency, p99': (column) => writesOf(column).p99Us,
-  'Writes that waited': (column) => writesOf(column).waited,
-  'Writes that failed': (column) => writesOf(column).failed,
-  'Writes retried': (column) => writesOf(column).retried,
+  'Stalled writes': (column) => writesOf(column).waited,
+  'Failed writes': (column) => writesOf(column).failed,
+  'Retried writes': (column) => writesOf(column).retried,
 };
 
 const RULES: Readonly<Record<string, Rule>> = {
   ...OF_WRITES,
-  'Worst lag': ({ records, doc, from, to }) =>
+  'Peak lag': ({ records, doc, from, to }) =>
     recountWorstLagUs(records, doc.cluster.changefeeds[0]?.id ?? '', from, to),
   'Views restarted'({ records, stream, from }) {
     const [stops = [], starts = []] = (['stream.restarting', 'stream.running'] as const).map((kind) =>
@@ -46,7 +46,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     );
     return new Set(open.map(({ view }) => view)).size;
   },
-  'Log kept'({ records, stream, from }) {
+  'Log retained'({ records, stream, from }) {
     let most = 0;
     for (const { at, event } of records)
       if (event.kind === 'stream.published' && event.stream === stream)
@@ -73,7 +73,7 @@ const EXEMPTIONS: readonly {
     reason: 'A transaction’s first record follows its timestamp, so the trace has only a least latency.',
   },
   {
-    rows: ['Worst lag'],
+    rows: ['Peak lag'],
     when: ({ cluster: { changefeeds, streaming }, commands }) =>
       changefeeds.length !== 1 ||
       changefeeds[0]?.atUs !== 0 ||
@@ -84,13 +84,13 @@ const EXEMPTIONS: readonly {
     reason: 'The recount knows one changefeed that lasts the whole run, under true clocks and without views.',
   },
   {
-    rows: ['Without service'],
+    rows: ['Writes unavailable'],
     reason:
       'A Region without a majority has no service even if nobody writes to it, and no record marks that.',
   },
   { rows: ['Median lag'], reason: 'It is the median of samples, whose moments are not in the trace.' },
   {
-    rows: ['Across zones, a write'],
+    rows: ['Cross-AZ per write'],
     reason: 'The network counts the bytes of messages, and leaves no records of them.',
   },
   {
@@ -103,7 +103,7 @@ const EXEMPTIONS: readonly {
     reason: 'A recount would need a second model of what each method can recover.',
   },
   {
-    rows: ['Views that fell behind', 'Worst age'],
+    rows: ['Views that fell behind', 'Peak age'],
     reason: 'A view’s age is read from the state of its frontend.',
   },
 ];
@@ -122,11 +122,11 @@ export function wrongCells(cells: readonly Cell[], column: Column): string[] {
     const right = RULES[name]?.(column);
     if (right === undefined) return `the row “${name}” has neither a rule nor an exemption`;
     // PD's clock is off by a millisecond or so, and a quantile by a bin of its sketch.
-    const error = { 'Worst lag': 5 * US_PER_MS, 'Write latency, p99': (right ?? 0) / 100 }[name] ?? 0;
+    const error = { 'Peak lag': 5 * US_PER_MS, 'Write latency, p99': (right ?? 0) / 100 }[name] ?? 0;
     const isRight =
       (cell === null) === (right === null) && Math.abs(value - (right ?? 0)) <= slack + error + 1e-6;
     return isRight ? [] : `${name}: ${printed}, but the trace has ${right}`;
   });
-  const hidesFailures = writes.failed > 0 && cells.every(([name]) => name !== 'Writes that failed');
+  const hidesFailures = writes.failed > 0 && cells.every(([name]) => name !== 'Failed writes');
   return hidesFailures ? [...wrong, `${writes.failed} failed writes are not in the table`] : wrong;
 }

@@ -34,7 +34,7 @@ test('keys that were not compared are not counted', async () => {
   const engine = engineOf(run.scenario, true);
   engine.advance(2e6);
   const result = await storyResultText(run, null, (filter) => Promise.resolve(engine.trace(filter)));
-  expect(result).toMatch(/keys hold v.\+.1/);
+  expect(result).toMatch(/keys have the value v.\+.1/);
   expect(result).not.toContain('same value');
 });
 
@@ -45,7 +45,7 @@ test('traffic that was not measured has no bill', () => {
       createElement(ReplicationRouteDiagram, { picture: replicationRoutePictureAt(each), area }),
     ),
   );
-  expect(known).toMatch(/paid copies, \$\d/);
+  expect(known).toMatch(/cross-AZ copies, \$\d/);
   expect(unknown).not.toMatch(/\$|paid cop/);
 });
 

@@ -93,11 +93,11 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
 
   engine.seek(S);
   expect(curves().stopped.at(-1)).toEqual({ at: S, value: JOINED * led });
-  expect(sentence()).toMatch(/^You cut the power of zone 2\. .* 7 of them without a majority\.$/);
+  expect(sentence()).toMatch(/^You powered off AZ 2\. .* 7 of them without a majority\.$/);
   act({ do: 'restartAz', az: 'az-2' });
   engine.advance(5 * S);
   expect(curves().stopped.at(-1)).toEqual({ at: 5 * S, value: 0 });
-  expect(sentence()).toMatch(`Every Region works again. Up to ${JOINED * led} were unavailable`);
+  expect(sentence()).toMatch(`Every Region is available again. Up to ${JOINED * led} were unavailable`);
   engine.seek(S / 4);
   expect(curves().stopped.map(({ value }) => value)).toEqual([0, 0]);
 });
@@ -116,7 +116,9 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   expect(curves().done.at(-1)?.value).toBe(moves);
   const took = formatLongDuration(must(engine.report().rehearsal, 'a rehearsal').realS * S);
   expect(sentence()).toMatch(
-    new RegExp(`^Done after ${took} on your clock: moved ${moves} replicas \\(.*iB\\), .* between zones\\.$`),
+    new RegExp(
+      `^Done after ${took} in your cluster: moved ${moves} replicas \\(.*iB\\), .* across zones\\.$`,
+    ),
   );
   await loadLanguage('zh');
   expect(sentence()).toMatch(`实际用时 ${took} 后完成：迁移了 ${moves} 个副本`);
@@ -154,13 +156,13 @@ test('a plan that the visitor cancels is not called done', () => {
   engine.advance(S / 2);
   act({ do: 'cancelDeleteStore', store: 11 });
   engine.advance(scenario.untilUs);
-  expect(sentence()).toMatch(/^Store 11 stays in service, against the plan\. PD /);
+  expect(sentence()).toMatch(/^Store 11 stays in service, contrary to the plan\. PD /);
   expect(sentence()).not.toMatch('Done');
 });
 
 test.each([
-  ['restart 5s', /^Done after .* on your clock: restarted 9 stores\./],
-  ['replicas 1', /^Done after .* on your clock: removed 24 replicas\.$/],
+  ['restart 5s', /^Done after .* in your cluster: restarted 9 stores\./],
+  ['replicas 1', /^Done after .* in your cluster: removed 24 replicas\.$/],
 ])('the rehearsal of "%s" ends with its result', (change, result) => {
   const scenario = documentOf(SKETCH, change);
   const { engine, sentence } = watch(scenario);

@@ -117,7 +117,7 @@ function recount(
   };
   const clauses: readonly (readonly [string, (found: RegExpExecArray) => void])[] = [
     [
-      `It took ${TIME}, and no write noticed\\.`,
+      `It took ${TIME}, and writes were unaffected\\.`,
       ([, took]) => {
         const moved = runs.a.find(
           ({ at, event }) =>
@@ -136,7 +136,7 @@ function recount(
       },
     ],
     [
-      `(\\w+) writes? waited(?: instead of (\\w+))?, (?:for|the slowest) ${TIME}\\.`,
+      `(\\w+) writes? stalled(?: instead of (\\w+))?, (?:the slowest )?for ${TIME}\\.`,
       ([, count, without, slowest]) => {
         expect([countOf(count), countOf(without)]).toEqual([
           waited(a).length,
@@ -146,7 +146,7 @@ function recount(
       },
     ],
     [
-      'A merge waits until every replica has caught up, and store (\\d) is down\\.',
+      'A merge is waiting for every replica to catch up, but store (\\d) is down\\.',
       ([, store]) => {
         expect(runs.a.filter(({ event }) => event.kind === 'region.merge-committed')).toEqual([]);
         const outcomes = runs.a.filter(
@@ -156,17 +156,17 @@ function recount(
         expect(outcomes.at(-1)?.event.kind).toBe('process.crashed');
       },
     ],
-    ['No write was lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],
+    ['No writes were lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],
     [
-      `(?:The lag reached|[Tt]he downstream cluster fell) ${TIME}(?: behind)?\\.`,
+      `(?:Lag peaked at|[Tt]he downstream cluster fell) ${TIME}(?: behind)?\\.`,
       ([, lag]) => expectFigure(lag, worstLagIn(runs.a, from), 105_000),
     ],
     ['(\\w+) (?:was|were) redirected\\.', ([, count]) => expect(countOf(count)).toBe(retried.length)],
-    ['It made no difference beyond chance to writes or lag\\.', () => expect(waited(b)).not.toEqual([])],
-    ['(\\w+) writes? tried again\\.', ([, count]) => expect(countOf(count)).toBe(retried.length)],
-    ['No write noticed(?:, but|\\.)', expectUnnoticed],
+    ['There was no significant effect on writes or lag\\.', () => expect(waited(b)).not.toEqual([])],
+    ['(\\w+) writes? had to retry\\.', ([, count]) => expect(countOf(count)).toBe(retried.length)],
+    ['Writes were unaffected(?:, but|\\.)', expectUnnoticed],
     [
-      `(\\w+) writes? tried again(?::|; one of them took) ${TIME}, not ${TIME}\\.`,
+      `(\\w+) writes? had to retry(?: and took|; one of them took) ${TIME} instead of ${TIME}\\.`,
       ([, count, us, withoutUs]) => {
         const slowest = must(retried[0], 'a retried write');
         expect(countOf(count)).toBe(retried.length);
@@ -175,7 +175,7 @@ function recount(
       },
     ],
     [
-      `(?:Region \\d’s writes|Writes to those keys) now take ${TIME} (longer|less)(?:: the client is in zone 1)?\\.`,
+      `Writes to (?:Region \\d|those keys) now take ${TIME} (longer|less)(?:: the client is in AZ 1)?\\.`,
       ([, by, way]) => {
         const pairs = Array.from({ length: RUN_PAIRS_TO_CONFIRM }, (_, salt) =>
           salt === 0 ? runs : pairOf(salt),
@@ -242,7 +242,9 @@ describe.each(DEFAULT_ACTION_VERB_IDS)('the closing sentence of %s', (id) => {
       };
       const effect = plain.slice(plain.indexOf('. ') + 2);
       expect(opening, `${plain} (at ${from} µs)`).toMatch(
-        effect.startsWith('A merge waits') ? /^You asked to merge / : /^You (split|merged|moved|killed) /,
+        effect.startsWith('A merge is waiting')
+          ? /^You asked PD to merge /
+          : /^You (split|merged|transferred|killed) /,
       );
       expect(recount(effect, action, pairOf, from, to, ranges), `${plain} (at ${from} µs)`).toBe('');
     }

@@ -115,9 +115,9 @@ test('“No write was lost” needs both no lost write and no noticed violation'
       { tookUs: null, clientZone: null, isMine: true, design: null },
     );
   };
-  expect(sentence(0, [])).toContain('No write was lost.');
-  expect(sentence(1, [])).not.toContain('No write was lost.');
-  expect(sentence(0, ['linearizability'])).not.toContain('No write was lost.');
+  expect(sentence(0, [])).toContain('No writes were lost.');
+  expect(sentence(1, [])).not.toContain('No writes were lost.');
+  expect(sentence(0, ['linearizability'])).not.toContain('No writes were lost.');
 });
 
 test('the overhead of a design gets no verdict while writes wait', () => {
@@ -138,8 +138,8 @@ test('“the writes go on” is a step of an election only if some had waited', 
   const won = { kind: 'raft.role-changed', region: 1, store: 2, peer: 2, role: 'leader' };
   const steps = (waited: number) =>
     clusterRecoveryProtocolSteps(dataWith([won], waited), ['store-1']).map(({ words }) => words);
-  expect(steps(1)).toContain('the writes go on');
-  expect(steps(0)).not.toContain('the writes go on');
+  expect(steps(1)).toContain('writes resume');
+  expect(steps(0)).not.toContain('writes resume');
 });
 
 test('balancing is enabled only by switching PD’s balancing schedulers on', () => {

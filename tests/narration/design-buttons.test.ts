@@ -104,7 +104,7 @@ function expectOneLoss(tab: TestTab): void {
   expect(table[nameOf[way]]?.['atRiskMs']).toBe(formatMetric('atRiskMs', lostUs / US_PER_MS));
   if (tab.state.episode?.isMine === true && frame.recovery?.rtoMs !== null)
     expect(sentenceOf(tab)).toContain(
-      lost === 0 ? 'No transaction is lost.' : `The last ${briefDuration(lostUs)}`,
+      lost === 0 ? 'No transactions were lost.' : `The last ${briefDuration(lostUs)}`,
     );
   const drill = DisasterDrill.of(documentOf(tab), []);
   const forecast = runToCompletion(must(drill.ok ? drill.value : null, 'a drill').survey()).findLast(
@@ -125,13 +125,17 @@ function expectOneLoss(tab: TestTab): void {
 /** Asserts that the headline's figure for a design names its end time, and equals the comparison table at that time. */
 async function expectOneFigure(tab: TestTab): Promise<void> {
   const closedAt = tab.state.experiment?.closedAt ?? Infinity;
-  if (closedAt > tab.state.cursor || !/Cross-zone traffic|That added/.test(sentenceOf(tab))) return;
+  if (
+    closedAt > tab.state.cursor ||
+    !/Cross-AZ traffic|Lag did not increase|Lag barely changed/.test(sentenceOf(tab))
+  )
+    return;
   const { cursor } = tab.state;
   expect(sentenceOf(tab)).toContain(`until ${secondsWithTenths(closedAt)}`);
   await tab.controller.seek(closedAt);
   await tab.controller.idle();
   const sentence = sentenceOf(tab);
-  if (sentence.includes('That added')) {
+  if (/Lag (did not increase|barely changed)/.test(sentence)) {
     const [own, without] = must(
       withAndWithoutActionRows(
         must(tab.state.experiment, 'an experiment'),
@@ -140,9 +144,11 @@ async function expectOneFigure(tab: TestTab): Promise<void> {
       'a row',
     ).cells;
     expect(sentence).toContain(
-      Number.parseFloat(own) > Number.parseFloat(without) ? `little lag: ${own}` : `no lag, which was ${own}`,
+      Number.parseFloat(own) > Number.parseFloat(without)
+        ? `barely changed: it peaked at ${own}`
+        : `did not increase: it peaked at ${own}`,
     );
-  } else if (sentence.includes('Cross-zone traffic')) {
+  } else if (sentence.includes('Cross-AZ traffic')) {
     expect(sentence).toContain(`${Object.values(tableOf(tab))[0]?.['crossZoneBytes']} a write`);
   }
   await tab.controller.seek(cursor);
@@ -331,8 +337,13 @@ describe('the undo design', () => {
 });
 
 test.each([
-  ['capture-joins', ['add-capture', 'move-span', 'move-span'], 1_500, /That added (little|no) lag/],
-  ['fr-vs-leader', ['kill-agent', 'kill-agent', 'cut-agent'], 600, /^You cut .*Cross-zone traffic/],
+  [
+    'capture-joins',
+    ['add-capture', 'move-span', 'move-span'],
+    1_500,
+    /Lag (did not increase|barely changed)/,
+  ],
+  ['fr-vs-leader', ['kill-agent', 'kill-agent', 'cut-agent'], 600, /^You cut .*Cross-AZ traffic/],
 ] as const)(
   'in %s, the sentence about the last of several clicks agrees with the table',
   async (story, ids, ms, words) => {

@@ -49,13 +49,13 @@ const RESULTS: readonly [PublishedDesignId, RegExp][] = [
   ],
   [
     'ticdc',
-    /^The lag reached [34]\.\d s, and was back to normal after .* with no fault, it reaches [01]\.\d s\.$/,
+    /^Lag peaked at [34]\.\d s, and was back to normal after .* with no fault, the peak is [01]\.\d s\.$/,
   ],
   ['undo', /^Undo lost the last 1\.\d s \(RPO\).* with a redo log, 0\.\d s and /],
-  ['partial-checkpoints', /9\.\d s old with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],
+  ['partial-checkpoints', /9\.\d s stale with a global checkpoint, and 2\.\d s with partial checkpoints\.$/],
   [
     'follower-replication',
-    /^With agents, 2\.\d kB .* from the leader alone, [45]\.\d kB\. That saves 4\d\s%\.$/,
+    /^With agents, cross-AZ traffic is 2\.\d kB per write; without, [45]\.\d kB\. That saves 4\d%\.$/,
   ],
 ];
 
@@ -90,7 +90,7 @@ test('the ending of two databases counts the first failure, when they were still
   const own = measured(storyOf('ckpt-two-databases'));
   const other = must(baselineScenarioOf('partial-checkpoints', own.scenario) ?? undefined, 'a baseline');
   expect(describeDesignVsBaseline({ design: 'partial-checkpoints', own, baseline: measured(other) })).toBe(
-    'At the first failure, checkpoints by database restarted two views; a global checkpoint restarted four.',
+    'At the first failure, per-database checkpoints restarted two views; a global checkpoint restarted four.',
   );
 });
 
@@ -192,11 +192,11 @@ test.each<[PublishedDesignId, ActionButtonVerbId, RegExp]>([
   [
     'partial-checkpoints',
     'slow-view',
-    /global checkpoint holds back three other views; partial checkpoints hold back none/,
+    /global checkpoint blocks three other views; partial checkpoints block none/,
   ],
-  ['follower-replication', 'kill-agent', /^You killed store \d\. Cross-zone traffic/],
-  ['follower-replication', 'cut-agent', /Cross-zone traffic/],
-  ['ticdc', 'add-capture', /That added no lag, which was [01]\.\d s at most/],
+  ['follower-replication', 'kill-agent', /^You killed store \d\. Cross-AZ traffic/],
+  ['follower-replication', 'cut-agent', /Cross-AZ traffic/],
+  ['ticdc', 'add-capture', /Lag did not increase: it peaked at [01]\.\d s/],
 ])('in %s, the answer to %s leads with the quantity of the chart @full', (design, id, words) => {
   const story = openerOf(design);
   const engine = engineAt(story, 2.5 * US_PER_S);
@@ -221,7 +221,7 @@ test('traffic that rose by a tenth is not said to have stayed', () => {
     engine.advance(engine.at + 2 * US_PER_S);
   }
   expect(narrateRun(engine, story).plain).toMatch(
-    /changed little: (2\.9|3\.\d)\skB a write, against 2\.7\skB/,
+    /barely changed: (2\.9|3\.\d)\skB per write, compared with 2\.7\skB/,
   );
 });
 
@@ -231,7 +231,7 @@ test('the lease of a killed owner runs out before the next owner is elected', ()
   expect(press(engine, 'kill-owner')).toBe(true);
   engine.advance(engine.at + 9 * US_PER_S);
   const steps = narrateRun(engine, story).steps.map(({ words }) => words);
-  expect(steps.join(', ')).toMatch(/its lease runs out, capture . is the owner/);
+  expect(steps.join(', ')).toMatch(/its lease expires, capture . is the owner/);
 });
 
 test('the restarts of views on a dead node are no steps of a query', () => {
@@ -241,7 +241,7 @@ test('the restarts of views on a dead node are no steps of a query', () => {
     expect(press(engine, id)).toBe(true);
     engine.advance(engine.at + (id === 'query' ? 3 : 0) * US_PER_S);
   }
-  expect(narrateRun(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);
+  expect(narrateRun(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'acknowledged']);
 });
 
 test('the views of a dead node are set apart, so that the others tell the designs apart', () => {
@@ -298,7 +298,7 @@ test('with the only capture dead, no step waits for captures to follow a split',
     expect(press(engine, id)).toBe(true);
     engine.advance(engine.at + 1.5 * US_PER_S);
   }
-  expect(narrateRun(engine, story).steps.at(-1)?.words).toBe('it takes writes');
+  expect(narrateRun(engine, story).steps.at(-1)?.words).toBe('it accepts writes');
 });
 
 test('the goal for overhead is not called met while writes hang', () => {

@@ -77,7 +77,7 @@ test.each([
           'a test write',
         );
         const { plain, experiment } = narrateRun(engine, story, 0);
-        const reported = /A test write.* ([\d.]+) ms, not the usual ([\d.]+)\.$/.exec(plain);
+        const reported = /A test write.* ([\d.]+) ms instead of the normal ([\d.]+)\.$/.exec(plain);
         if (reported === null) continue;
         spikes[verb]++;
         expect(latencyUs).toBeGreaterThan(1.5 * medianUs);
@@ -99,7 +99,7 @@ test('after Explain and a split, a merge of the small Region has a cost, and kee
   press(engine, { do: 'mergeRegion', region: 7 });
   engine.advance(14 * S);
   const { plain, experiment } = narrateRun(engine, SCREEN_TOUR_LESSON.run);
-  expect(plain).toMatch(/^You merged Region 7 into 4\. A test write, sent just then, had to try again/);
+  expect(plain).toMatch(/^You merged Region 7 into 4\. A test write at that time had to retry/);
   expect(experiment?.pair.testWrites).toHaveLength(1);
   expect(withTimers(engine.doc, 'real').commands.at(-1)?.at).toBe(lastAt(engine) + 108 * S);
 });
@@ -134,7 +134,7 @@ test('a read sent during a test write is told its own answer', () => {
   engine.seek(at - 1);
   press(engine, { do: 'get', key: 'm-test999' });
   engine.advance(2.1 * S);
-  expect(narrateRun(engine, STORY, 0).plain).toMatch(/The answer: .*test-of-region-4/);
+  expect(narrateRun(engine, STORY, 0).plain).toMatch(/Result: .*test-of-region-4/);
 });
 
 test('quick splits are told by the last one, and their test writes are not blamed on the load', () => {

@@ -40,12 +40,20 @@ function visit(story: ScenarioDoc, ...clicks: readonly (readonly [seconds: numbe
 describe('the first story', () => {
   it('tells a death, a vote, what they cost, and then invites the visitor', () => {
     const at = visit(SCENARIO);
-    expect(at(2.1).plain).toBe('A TiKV database in three zones, copied live to a second cluster.');
-    expect(at(4.4).plain).toBe('Store 3 has died. Regions 3 and 6 have no leader: their writes must wait.');
-    expect(at(4.751).plain).toBe('Store 3 has died. Store 1 needs two votes of three to lead Region 6.');
-    expect(at(4.8).plain).toBe('Store 3 has died. Store 1 got two votes of three to lead Region 6.');
+    expect(at(2.1).plain).toBe(
+      'A TiKV database in three availability zones, replicated to a second cluster.',
+    );
+    expect(at(4.4).plain).toBe(
+      'Store 3 has crashed. Regions 3 and 6 have no leader, so their writes are waiting.',
+    );
+    expect(at(4.751).plain).toBe(
+      'Store 3 has crashed. Store 1 needs two of three votes to become leader of Region 6.',
+    );
+    expect(at(4.8).plain).toBe(
+      'Store 3 has crashed. Store 1 got two of three votes to become leader of Region 6.',
+    );
     expect(at(6.5).plain).toMatch(
-      /^Store 3 has died\. Six writes waited, the slowest 1\.3 s\. The lag reached 2\.\d s\. No write was lost\.$/,
+      /^Store 3 has crashed\. Six writes stalled, the slowest for 1\.3 s\. Lag peaked at 2\.\d s\. No writes were lost\.$/,
     );
     expect(at(7.1).plain).toMatch(/^Store 3 is back\. Your turn/);
   });
@@ -89,14 +97,14 @@ describe('the first story', () => {
 describe('a visitor who leaves the script', () => {
   it('is told what was asked until it has happened', () => {
     const at = visit(SCENARIO, [2, 'splitRegion region=4']);
-    expect(at(2.001).plain).toBe('You asked to split Region 4.');
+    expect(at(2.001).plain).toBe('You asked PD to split Region 4.');
     expect(at(2.005).plain).toBe('You split Region 4 in two.');
     expect(at(2.005).highlights.cut?.region).toBe(7);
   });
 
   it.each([
     ['drainCapture process=capture-b', 'chose to move all spans off capture B'],
-    ['heal id=f', 'repaired the link between capture B and store 3'],
+    ['heal id=f', 'healed the link between capture B and store 3'],
   ])('has the remedy %s measured against its incident, however soon it comes', (remedy, did) => {
     const { plain, experiment } = visit(
       SCENARIO,
@@ -104,7 +112,7 @@ describe('a visitor who leaves the script', () => {
       [4, remedy],
     )(8);
     expect(plain).toMatch(
-      new RegExp(`^You ${did}\\. The lag came down to 1\\.\\d s; otherwise it would have been 4`),
+      new RegExp(`^You ${did}\\. Lag dropped to 1\\.\\d s; otherwise it would have been 4`),
     );
     expect(experiment?.pair.without.lags[0]?.worstUs).toBeGreaterThan(4 * S);
   });
@@ -115,14 +123,14 @@ describe('a visitor who leaves the script', () => {
       [10, 'pauseChangefeed changefeed=cf-1'],
       [12, 'transferLeader region=4 store=3'],
     )(16);
-    expect(plain).toMatch(/^You moved the leader of Region 4 to store 3\./);
+    expect(plain).toMatch(/^You transferred the leader of Region 4 to store 3\./);
     expect(plain).not.toContain('behind');
     expect(experiment?.pair.without.lags[0]?.worstUs).toBeGreaterThan(3 * S);
   });
 
   it('is told of a store that led nothing', () => {
     const at = visit(SCENARIO, [8.5, 'kill process=store-3']);
-    expect(at(8.9).plain).toBe('You killed store 3. It led no Region.');
+    expect(at(8.9).plain).toBe('You killed store 3. It had no leaders.');
     expect(at(11).plain).not.toContain('waited');
   });
 
@@ -135,9 +143,9 @@ describe('a visitor who leaves the script', () => {
     );
     for (const seconds of [7.5, 14])
       expect(at(seconds).plain).toContain(
-        'You killed store 3. No Region has a majority of replicas: store 2 and store 3 are down.',
+        'You killed store 3. Every Region has lost quorum: store 2 and store 3 are down.',
       );
-    expect(at(25).plain).toMatch(/^You restarted store 2\. Writes were answered again/);
+    expect(at(25).plain).toMatch(/^You restarted store 2\. Writes recovered/);
   });
 
   it('is told when PD could not finish what was asked', () => {
@@ -147,28 +155,28 @@ describe('a visitor who leaves the script', () => {
       [7, 'transferLeader region=1 store=3'],
     );
     expect(at(15.5).plain).toMatch(
-      /^You asked to move the leader of Region 1 to store 3\. (That was not finished after 8\.0 s|PD gave up)/,
+      /^You asked PD to transfer the leader of Region 1 to store 3\. (That had not finished after 8\.0 s|PD gave up)/,
     );
   });
 
   it('is told when PD has no majority', () => {
     expect(visit(SCENARIO, [3, 'kill process=pd-1'], [3, 'kill process=pd-2'])(4).plain).toBe(
-      'You killed pd-2. PD has no majority, and hands out no timestamps: pd-1 and pd-2 are down.',
+      'You killed pd-2. PD has lost quorum and cannot allocate timestamps: pd-1 and pd-2 are down.',
     );
   });
 
   it('is told of a zone by the kind of its fault, whatever the id', () => {
     expect(visit(SCENARIO, [3, 'fault id=mine fault=partition-az az=az-2'])(3.2).plain).toMatch(
-      /^You cut off zone 2\./,
+      /^You cut off AZ 2\./,
     );
   });
 
   it('is told why an action was refused, and what a read got', () => {
     expect(visit(SCENARIO, [3, 'restart process=store-1'])(3.1).plain).toMatch(
-      /^The last action was refused: .*store-1/,
+      /^The last action was rejected: .*store-1/,
     );
     expect(visit(SCENARIO, [3, 'put key=g value=hello'], [6, 'get key=g'])(6.1).plain).toMatch(
-      /^You sent “get.*The answer: .*hello/,
+      /^You sent “get.*Result: .*hello/,
     );
   });
 
@@ -177,11 +185,11 @@ describe('a visitor who leaves the script', () => {
     for (const seconds of [4, 12])
       expect(queue(seconds).plain).toBe('You killed kafka-1. Changefeed cf-1 is waiting for a restart.');
     expect(visit(storyOf('owner-switch'), [1.5, 'kill process=capture-b'])(2).plain).toBe(
-      'You killed capture B. Its spans stand still until its lease runs out.',
+      'You killed capture B. Its spans are stalled until its lease expires.',
     );
     const views = storyOf('ckpt-slow-view');
     expect(visit(views, [1, 'slowView view=rich rowUs=150000'])(views.untilUs / S).plain).toMatch(
-      /^You slowed the view rich\. Checkpoints by database hold back four other views\.$/,
+      /^You slowed the view rich\. Per-database checkpoints block four other views\.$/,
     );
   });
 

@@ -29,7 +29,7 @@ test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=
     const story = { ...FIRST, untilUs: 3 * US_PER_S };
     const { plain } = narrateRun(engineAt(changedScenario(story, [`2.9s ${action}`]), story.untilUs), story);
     expect(plain).toContain('ended too soon');
-    expect(plain).not.toMatch(/no difference|no write noticed\./i);
+    expect(plain).not.toMatch(/no significant effect|writes were unaffected\./i);
   },
 );
 
@@ -61,10 +61,10 @@ const ALONE = { keeps: 'nothing', continues: 'always' } as const;
 test.each([
   ['kill process=store-3', 'restart process=store-3', 'Restart store 3'],
   ['pause process=pd-1', 'resume process=pd-1', 'Resume pd-1'],
-  ['killAz az=az-3', 'restartAz az=az-3', 'Power on zone 3'],
+  ['killAz az=az-3', 'restartAz az=az-3', 'Power on AZ 3'],
   ['fault id=f fault=stall-disk process=store-2', 'heal id=f', 'Heal: the disk on store 2 is stalled'],
   ['pauseChangefeed changefeed=cf-1', 'resumeChangefeed changefeed=cf-1', 'Resume changefeed cf-1'],
-  ['evictLeader store=2', 'evictLeader store=2 state=off', 'Let store 2 lead again'],
+  ['evictLeader store=2', 'evictLeader store=2 state=off', 'Stop evicting leaders from store 2'],
 ])('after “%s” and a click, a button replaces the script’s “%s”', (fault, repair, label) => {
   const story = changedScenario(FIRST, [`0.5s ${fault}`, `1.2s ${repair}`]);
   const engine = engineAt(story, US_PER_S);
@@ -155,16 +155,12 @@ test('views that fell behind are told with their worst age', () => {
   const clicks = ['3s continueRun', '3s fault id=f fault=slow-disk process=mv-s3 addUs=1s'];
   const engine = engineAt(changedScenario(story, clicks), 13 * US_PER_S);
   const { plain } = narrateRun(engine, story);
-  expect(plain).toMatch(/views fell behind: \w+ grew [34]\.\d s old, not [12]\.\d s\./);
+  expect(plain).toMatch(/views fell behind: \w+ became [34]\.\d s stale instead of [12]\.\d s\./);
 });
 
 test.each([
-  ['partition-az az=az-2', 'cut off zone 2', 'reconnected zone 2'],
-  [
-    'cut-link from=az:az-1 to=az:az-2',
-    'cut the link between zone 1 and zone 2',
-    'repaired the link between zone 1 and zone 2',
-  ],
+  ['partition-az az=az-2', 'cut off AZ 2', 'reconnected AZ 2'],
+  ['cut-link from=az:az-1 to=az:az-2', 'partitioned AZ 1 from AZ 2', 'healed the link between AZ 1 and AZ 2'],
   [
     'slow-disk process=r-store-101',
     'slowed the disk of the downstream store',

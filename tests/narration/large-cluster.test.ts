@@ -55,7 +55,7 @@ test.each(['killAz az=az-2', 'fault id=cut fault=partition-az az=az-2'])(
       statusNotesInFrame(engine.frame()).flatMap(({ sentence }) =>
         sentence.includes('declares') ? sentence : [],
       ),
-    ).toEqual([expect.stringMatching(/^zone 2: PD declares 2 stores down in/)]);
+    ).toEqual([expect.stringMatching(/^AZ 2: PD marks 2 stores Down in/)]);
 
     engine.advance(FAULT_AT + 6 * US_PER_S);
     expect(narrateRun(engine, scenario).steps).toContainEqual(

@@ -18,7 +18,7 @@ test.each(stories.filter((id) => id.startsWith('rawkv-case-')))(
     const [load] = scenario.workload;
     const keys = load?.kind === 'counter' ? load.threads * load.keys : 0;
     expect(await resultAtEnd(scenario)).toMatch(
-      `${keys} of ${keys} keys hold v + 1, and ${keys} have the same value`,
+      `${keys} of ${keys} keys have the value v + 1, and ${keys} have the same value`,
     );
   },
 );
@@ -40,13 +40,13 @@ test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes 
   const kill = (process: string) => ({ at: US_PER_S, do: 'kill', process }) as const;
   const commands = [kill('store-1'), kill('store-2')];
   const result = await resultAtEnd({ ...must(libraryDoc(id), 'a story'), untilUs: 5 * US_PER_S, commands });
-  expect(result).toMatch(/unavailable for.* No guarantee was broken.*, but the run is degraded\.$/);
+  expect(result).toMatch(/unavailable for.* No invariant was violated.*, but the run is degraded\.$/);
 });
 
 test.each([
   [
     'reads-zone-cut',
-    /Reader “nearest” got no response for 6\.1 s, starting at 6\.0 s\. All \d+ checks that apply held/,
+    /Reader “nearest” got no response for 6\.1 s, starting at 6\.0 s\. All \d+ applicable checks passed/,
   ],
   ['reads-too-old', /Reader “far” has had no response for 3\.0 s\. 59 reads failed\..* degraded\.$/],
 ])('the end of %s does not hide what readers lacked', async (id, words) => {
@@ -61,30 +61,30 @@ test('an ending tells the worst lag of the whole run, though it is over', async 
     commands,
   });
   // The session of a capture lasts 3 s.
-  expect(result).toMatch(/^The lag reached [34]\.\d s/);
+  expect(result).toMatch(/^Lag peaked at [34]\.\d s/);
 });
 
 test('the ending of a scale-out says where the replicas are', async () => {
   expect(await resultAtEnd(must(libraryDoc('balance'), 'a story'))).toMatch(
-    /^The run ends with 6 Regions, from 1, on 6 stores in 3 zones; a store has \d to \d replicas/,
+    /^The run ends with 6 Regions, from 1, on 6 stores in 3 zones; each store has \d to \d replicas/,
   );
 });
 
 test.each([
   [
     'deposed-reader',
-    /^The last read of key a returned “new”, the newest acknowledged value\..* Both writes were/,
+    /^The last read of key a returned “new”, the latest acknowledged value\..* Both writes were/,
   ],
   ['merge-generations', /^One merge was committed, and one rolled back\./],
   [
     'split-vote',
-    /^Region 1 was led by store 1 in term 6, then store \d in term 8; one election had no winner\./,
+    /^Region 1 elected store 1 in term 6, then store \d in term 8; one election had no winner\./,
   ],
   ['lonely-candidate', /^Region 1 had only one leader/],
-  ['pd-failover-and-back', /^PD was led by pd-1, then pd-2, then pd-1\./],
+  ['pd-failover-and-back', /^The PD leader was pd-1, then pd-2, then pd-1\./],
   [
     'ddl-index-stops-checkpoint',
-    /^The lag reached 15\.\d s, and was back to normal after 1[56]\.\d s\. Both schema changes reached/,
+    /^Lag peaked at 15\.\d s, and was back to normal after 1[56]\.\d s\. Both schema changes reached/,
   ],
   ['h9-cas-order', /^The lock was taken \d+ times, never while another thread held it\./],
   ['one-batch-twice', /^One batch wrote “two”, then “three” to key a, and a read returned “three”\./],

@@ -10,7 +10,7 @@ import { must } from '../../src/base/assert.ts';
 const LEAST_MS = 2_000;
 const WATCHED_MS = 40_000;
 
-const ACKNOWLEDGEMENT = /^You asked to [^.]+\.$/;
+const ACKNOWLEDGEMENT = /^You asked (PD |the owner )?to [^.]+\.$/;
 const NUMBER = /\b(\d[\d.,]*(\s(µs|ms|s)\b)?|one|two|three|four|five|six|seven|eight|nine|ten)/gi;
 const withoutFigures = (words: string) => words.replaceAll(NUMBER, '#');
 

@@ -26,12 +26,12 @@ function stepsAt(seconds: number, ...clicks: string[]): string[] {
 }
 
 const WAY = [
-  'stamped',
+  'ts assigned',
   'on two of three disks',
-  'answered',
-  'under the tide',
-  'copied',
-  'under the checkpoint',
+  'acknowledged',
+  'resolved',
+  'replicated',
+  'checkpointed',
 ];
 const PUT = '2.1s put key=mango value=1';
 
@@ -39,21 +39,21 @@ test('a write is followed to the checkpoint, and its answer has the stage’s fo
   expect(stepsAt(4, PUT)).toEqual(WAY);
   expect(stepsAt(4, '2.1s delete key=mango')).toEqual(WAY);
   expect(narrateRun(runOf(4, PUT), STORY).plain).toMatch(
-    /The answer: ok, at ts \d\s\d{3} · \d+\. It was copied after/,
+    /Response: OK, at ts \d\s\d{3} · \d+\. It was replicated after/,
   );
 });
 
 test('its steps stop at a dead leader, and go on after the election', () => {
-  expect(stepsAt(2.6, '2s kill process=store-1', PUT)).toEqual(['(it waits: store 1 is down)']);
+  expect(stepsAt(2.6, '2s kill process=store-1', PUT)).toEqual(['(waiting: store 1 is down)']);
   expect(stepsAt(7, '2s kill process=store-1', PUT)).toEqual(WAY);
 });
 
 test('they stop at its own dead capture, and only the checkpoint waits for another', () => {
   const stops = ['a', 'b'].map((capture) =>
-    stepsAt(3.4, PUT, `2.12s kill process=capture-${capture}`).includes('copied'),
+    stepsAt(3.4, PUT, `2.12s kill process=capture-${capture}`).includes('replicated'),
   );
   expect(stops).toEqual([true, false]);
-  expect(stepsAt(3.4, PUT, '2.12s kill process=capture-b').at(-1)).toBe('(it waits: capture B is down)');
+  expect(stepsAt(3.4, PUT, '2.12s kill process=capture-b').at(-1)).toBe('(waiting: capture B is down)');
 });
 
 test('a later click that frees the write keeps its steps, and one after its end does not', () => {
@@ -64,7 +64,7 @@ test('a later click that frees the write keeps its steps, and one after its end 
 
 test('a write that is refused ends with its failure', () => {
   expect(stepsAt(8, '1s kill process=pd-1', '1s killAz az=az-2', '7s put key=mango value=1').join()).toMatch(
-    /it fails|it waits: pd-1/,
+    /it fails|waiting: pd-1/,
   );
 });
 
@@ -72,10 +72,10 @@ test.each([
   [
     'append',
     [],
-    /dropped the append from store \d to store \d\. After .*, store \d had sent its entries again\./,
+    /dropped the append from store \d to store \d\. After .*, store \d had resent its entries\./,
   ],
-  ['heartbeat', [], /The next message made up for it after/],
-  ['append reply', [], /The next message made up for it after/],
+  ['heartbeat', [], /The next message superseded it after/],
+  ['append reply', [], /The next message superseded it after/],
   ['vote', ['2s transferLeader region=4 store=2'], /The other votes were enough for store 2\./],
   [
     'vote',
@@ -101,7 +101,9 @@ test.each([
   ['replaces a dead one', ['1s kill process=store-1'], /Store 4 has 6 replicas\./],
 ])('an added store %s after one more click', (_, clicks, words) => {
   const engine = runOf(6, ...clicks, '4s addStore az=az-1');
-  expect(narrateRun(engine, STORY).plain).toContain('It stays empty, since PD’s scheduling is off.');
+  expect(narrateRun(engine, STORY).plain).toContain(
+    'The store stays empty because PD scheduling is disabled.',
+  );
   const { action, also = [] } = must(offeredPdBalancingActions(engine.frame())[0], 'the offer');
   for (const each of [action, ...also]) expect(engine.act(each).ok).toBe(true);
   engine.advance(12 * US_PER_S);

@@ -20,7 +20,7 @@ test.each([
   [['3s kill process=client-1'], 'You killed client-1. No writes are being sent.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'No Region has a majority of replicas: the disk on store 1 is stalled, and the disk on store 2 is stalled.',
+    'Every Region has lost quorum: the disk on store 1 is stalled, and the disk on store 2 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
@@ -33,7 +33,7 @@ test.each([
 
 test('a harmless click gets its answer, and the trouble follows it', () => {
   const [, sentence] = sentenceAt(7.5, ['1s pauseChangefeed changefeed=cf-1', '5s get key=a']);
-  expect(sentence).toMatch(/^You .*\. While cf-1 is paused, its checkpoint stands still\.$/);
+  expect(sentence).toMatch(/^You .*\. While cf-1 is paused, its checkpoint does not advance\.$/);
 });
 
 test('trouble that the answer to a click has told is not told twice', () => {
@@ -46,7 +46,7 @@ test('no write is said to wait while the client is dead', () => {
     ...STORY,
     commands: [],
   });
-  expect(sentence).toMatch(/\)\. A client sends no writes: client-1 is down\.$/);
+  expect(sentence).toMatch(/\)\. A client has stopped sending writes: client-1 is down\.$/);
 });
 
 test('views that were behind already are not said to have kept up', () => {
@@ -60,13 +60,13 @@ const READERS = storyOf('reads-three-ways');
 const CUT = '6s fault id=cut fault=partition-az az=az-3';
 
 test.each([
-  [8, [CUT], 'degraded', /^You cut off zone 3\. Two readers get no answer, the first since \d\.\d s\.$/],
-  [10, [CUT], 'degraded', /ended too soon to tell the whole cost\. Two readers get no answer/],
+  [8, [CUT], 'degraded', /^You cut off AZ 3\. Two readers have had no response, the first since \d\.\d s\.$/],
+  [10, [CUT], 'degraded', /ended too soon to measure the full impact\. Two readers have had no response/],
   [
     9,
     [CUT, '6s kill process=store-2'],
     'degraded',
-    /No Region has a majority of replicas: store 2 is down, and store 3 is isolated in zone 3\. Two readers get no answer/,
+    /Every Region has lost quorum: store 2 is down, and store 3 is isolated in AZ 3\. Two readers have had no response/,
   ],
   [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” got no response for \d\.\d s/],
   [
@@ -83,7 +83,7 @@ test('no votes are counted for a Region that has been merged away since', () => 
   const script = ['3s mergeRegion region=1', '3s kill process=store-1', '3.1s restart process=store-1'];
   const [, sentence] = sentenceAt(4.4, script, { ...FIRST_LIGHT, commands: [] });
   expect(sentence).toMatch(/^You restarted store 1\./);
-  expect(sentence).not.toContain('to lead Region 1');
+  expect(sentence).not.toContain('to become leader of Region 1');
 });
 
 test.each([4.7, 5, 5.2])(

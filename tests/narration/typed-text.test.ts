@@ -84,8 +84,8 @@ test('two values that begin the same are shown where they differ', () => {
 
 test('a key or a value that looks like a server or a workload’s key is not renamed', () => {
   const { headline, cards, marks, origin } = explained('store-2', 'aa-t000k0000', 'capture-a');
-  expect(headline).toContain('finds “aa-t000k0000” and not “capture-a”');
-  expect(cards).toContain('reads store-2 and finds “aa-t000k0000”. The answer is from store 1.');
+  expect(headline).toContain('returns “aa-t000k0000” instead of “capture-a”');
+  expect(cards).toContain('reads store-2 and gets “aa-t000k0000”. The response is from store 1.');
   expect(marks).toContain('write of store-2: OK');
   expect(origin).toContain('The read of store-2 finds “aa-t000k0000”, although “capture-a” was');
 });

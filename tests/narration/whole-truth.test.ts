@@ -200,7 +200,7 @@ describe('after two of three stores have died', () => {
     engine.advance(7 * US_PER_S);
     const { experiment } = narrateRun(engine, storyOf('a-store-dies'), 400_000, 10 * US_PER_S);
     const rows = withAndWithoutActionRows(must(experiment, 'a comparison'), 'cf-1');
-    expect(rows.map(({ name }) => name)).toContain('Without service');
+    expect(rows.map(({ name }) => name)).toContain('Writes unavailable');
     for (const { name, cells } of rows)
       expect(Number.parseFloat(cells[0]), name).toBeLessThan(Number.parseFloat(cells[1]));
   });
@@ -215,7 +215,5 @@ describe('after two of three stores have died', () => {
 test('the sentence about a lost disk says that Regions are short of a replica', () => {
   const engine = clicked('a-store-dies', [0.5, 'evictLeader store=3'], [2, 'loseDisk store=3']);
   engine.advance(2.5 * US_PER_S);
-  expect(narrateRun(engine, storyOf('a-store-dies')).plain).toContain(
-    '6 Regions are still short of a replica',
-  );
+  expect(narrateRun(engine, storyOf('a-store-dies')).plain).toContain('6 Regions are still under-replicated');
 });

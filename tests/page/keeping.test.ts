@@ -128,7 +128,9 @@ test('a run that no link holds has an address of its own, and outlives a reload 
   expect([again.state.history, toastsIn(again)]).toEqual([history, []]);
   await again.go(-1);
   expect(again.state.scenario?.id).toBe('one-write');
-  expect((await openTab(tab.browser.entries[1]?.href ?? '')).state.banner).toContain('open its file');
+  expect((await openTab(tab.browser.entries[1]?.href ?? '')).state.banner).toContain(
+    'open the scenario file',
+  );
 });
 
 test('without room for the steps a reload keeps the document and says so, and without any it asks first', async () => {
@@ -139,7 +141,7 @@ test('without room for the steps a reload keeps the document and says so, and wi
   const again = await reloaded(tab);
   expect([again.state.commands, toastsIn(again)]).toEqual([
     commands,
-    [expect.stringContaining('not kept its steps')],
+    [expect.stringContaining('undo history was lost')],
   ]);
   expect(await again.undo()).toMatchObject({ error: 'Older changes can no longer be undone.' });
   tab.browser.quota = 0;

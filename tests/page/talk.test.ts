@@ -41,7 +41,7 @@ test('a click before an author’s caption hides it with a notice, until the aut
   await removeCaptions(tab, () => true);
   for (const at of [100_000, 200_000, 500_000]) await addCaption(tab, at);
   await applyActionKeepingScript(tab.controller, put('1'));
-  expect(noticeOf(tab)).toBe('That also hid a later caption, which Script can show again.');
+  expect(noticeOf(tab)).toBe('That also hid a later caption, which you can restore in the Script tool.');
   expect([tab.state.tracedFrom, hiddenCaptionsOf(tab.state).length]).toEqual([300_000, 1]);
   await showHiddenCaptions(tab);
   await tab.settled();

@@ -210,7 +210,7 @@ test('a try beyond the limit is refused in one line, and stays on the stage', as
   await click(tab, DRAIN);
   await trySomethingElse(tab.controller);
   expect(tab.state.toasts.map(({ text }) => text)).toEqual([
-    'At most 12 tries can be kept. Remove one first.',
+    'You can compare at most 12 mitigations. Remove one first.',
   ]);
   expect(triesIn(tab).open).toBe(TRIES_MAX);
 });

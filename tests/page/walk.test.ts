@@ -241,7 +241,7 @@ class Walk {
     this.tab = await openTab(browser);
     expect(await leftIn(this.tab), this.why).toEqual(left);
     const notices = this.tab.state.toasts.map(({ text }) => text);
-    expect(notices, this.why).toEqual(hadSteps ? [expect.stringContaining('has not kept its steps')] : []);
+    expect(notices, this.why).toEqual(hadSteps ? [expect.stringContaining('undo history was lost')] : []);
     this.model = { documents: this.model.documents.slice(this.model.index, this.model.index + 1), index: 0 };
     for (const [index, each] of this.left) {
       const { documents, index: at } = each.model;

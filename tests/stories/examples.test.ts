@@ -110,6 +110,6 @@ describe('the example of Console', () => {
     const tab = await openConsole('first-light', '1s');
     valueOf(await applyActionKeepingScript(tab.controller, { do: 'kill', process: 'client-1' }));
     expect(await answersIn(tab)).toEqual([]);
-    expect(tab.state.toasts.at(-1)?.text).toContain('not possible now');
+    expect(tab.state.toasts.at(-1)?.text).toContain('is unavailable');
   });
 });

@@ -66,5 +66,5 @@ export function expectViolationDescribed(rule: RuleSpec, found: BrokenRuleResult
     expect(
       parseMarkup(words(found.violation.says, found.guarantee, String)).filter(({ marked }) => marked),
     ).toHaveLength(1);
-  expect(english(found.violation.says, found.guarantee, String)).not.toContain('no longer holds');
+  expect(english(found.violation.says, found.guarantee, String)).not.toContain('this invariant is violated');
 }

@@ -91,8 +91,8 @@ function expectKillDescribed(engine: Engine, scenario: ScenarioDoc): void {
     .regions.flatMap(({ id, leader, stores: on }) => (leader === 0 && on.includes(victim.id) ? [id] : []));
   const named = /Regions? ([\d, and]+) ha(?:s|ve) no leader/.exec(plain)?.[1]?.match(/\d+/g)?.map(Number);
   expect(named ?? leaderless).toEqual(leaderless);
-  expect(plain.includes('It led no Region') ? led(victim.id) : 0).toBe(0);
-  expect(plain.includes('A guarantee is broken')).toBe(
+  expect(plain.includes('It had no leaders') ? led(victim.id) : 0).toBe(0);
+  expect(plain.includes('An invariant is violated')).toBe(
     engine.marks().some((mark) => mark.kind === 'violation' && mark.at >= at),
   );
 }

@@ -33,7 +33,7 @@ test('a harmless fault does not replace the partition', async () => {
     own(withLightLoad(storyOf('stale-leader'), 30), ['R-CHECK-LEADER'], [slow]),
   );
   expect(rule).toBe('R-CHECK-LEADER');
-  expect(lines[1]).toContain('Store 1 is cut off from store 2');
+  expect(lines[1]).toContain('Store 1 is partitioned from store 2');
   expect(lines.join('\n')).not.toContain('fsync');
 });
 
@@ -109,7 +109,7 @@ test('where several stores lack a rule, the step is that of the store in the har
 
 test('a violation without a headline of its own names its guarantee', async () => {
   const { lines } = await why(own(storyOf('hot-region', { untilUs: 2_000_000 }), ['R-LOCK-BEFORE-TS']));
-  expect(lines[0]).toMatch(/^Without the rule, this no longer holds: [A-Z]\w* .{12,}\.$/);
+  expect(lines[0]).toMatch(/^Without the rule, this invariant is violated: [A-Z]\w* .{12,}\.$/);
 });
 
 const QUICK = [

@@ -3,7 +3,7 @@ import { isMeant, paletteMatchScore, rankPaletteRows } from './palette-rank.ts';
 import type { CommandPaletteRow } from './palette-rows.ts';
 
 const LOSSY =
-  'Lose messages on the link zone 1 – Recovery site\tfault id=lossy-az-1-dr fault=lossy-link\tlinks';
+  'Add packet loss on the link AZ 1 – Recovery site\tfault id=lossy-az-1-dr fault=lossy-link\tlinks';
 const GLOSSARY = 'Glossary\tH\tpage';
 const KILL = 'Kill store 2\tkill process=store-2\tprocesses';
 const TRANSFER = 'Transfer leader of Region 2 to store 1\ttransferLeader region=2 store=1\tregions';
@@ -37,7 +37,7 @@ describe('the row that Enter takes', () => {
     run: () => undefined,
     ...more,
   });
-  const already = { impossible: 'That would change nothing.', isRedundant: true };
+  const already = { impossible: 'That would have no effect.', isRedundant: true };
   const ROWS = [
     row('Restart store 1', 'restart process=store-1', already),
     row('Restart store 12', 'restart process=store-12'),

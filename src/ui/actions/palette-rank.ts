@@ -78,7 +78,12 @@ function nounsOf(values: readonly string[]): string[] {
  */
 export function paletteMatchScore(value: string, sought: string, nouns = nounsOf([value])): number {
   const text = value.toLowerCase();
-  const query = sought.trim().toLowerCase();
+  // Users also type "zone 2" for "AZ 2", and "move leader" for "transfer leader".
+  const query = sought
+    .trim()
+    .toLowerCase()
+    .replaceAll(/\bzone(?= \d)/g, 'az')
+    .replace(/^move leader\b/, 'transfer leader');
   const [label = '', hint = ''] = text.split('\t');
   if (query === '' || label === query) return 1;
   const ofWords = wordScore(label, text, query);
@@ -148,6 +153,11 @@ function searchSettingRows(rows: readonly CommandPaletteRow[], sought: string): 
 export function isMeant({ group, words, hint, setting }: CommandPaletteRow, sought: string): boolean {
   if (setting !== undefined)
     return searchFields([{ ...setting.field, meaning: '' }], sought, () => setting.name).length > 0;
-  const query = sought.trim().toLowerCase();
+  // Users also type "zone 2" for "AZ 2", and "move leader" for "transfer leader".
+  const query = sought
+    .trim()
+    .toLowerCase()
+    .replaceAll(/\bzone(?= \d)/g, 'az')
+    .replace(/^move leader\b/, 'transfer leader');
   return group !== 'stories' || query === hint || query === words.toLowerCase();
 }

@@ -2,7 +2,7 @@ import type { ZoneRow, Frame } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 
 /**
- * Returns a zone's display name. "AZ 1" and "Data centre 1", as saved documents have them, become the page's "Zone 1"; any other name is
+ * Returns a zone's display name. "Zone 1" and "Data centre 1", as saved documents have them, become the page's "AZ 1"; any other name is
  * kept.
  */
 export function zoneName({ name }: ZoneRow): string {
@@ -15,14 +15,9 @@ export function zoneNameIn({ azs: zones }: Pick<Frame, 'azs'>, id: string): stri
   return zoneName(zones.find((zone) => zone.id === id) ?? { id, name: id });
 }
 
-/** Returns a zone's name as written inside a sentence: "Cut zone 2 off". */
-export function zoneInSentence(frame: Pick<Frame, 'azs'>, id: string): string {
-  return say.story.inSentence(zoneNameIn(frame, id));
-}
-
 /** Replaces the zone ids in a text (`zone az-1`, `az:az-1`) by the names that the page shows. */
 export function withZoneNames(words: string, frame: Pick<Frame, 'azs'>): string {
   return words.replaceAll(/(?:zone |可用区 ?|az:)([\w-]+)/g, (whole, id: string) =>
-    frame.azs.some((zone) => zone.id === id) ? zoneInSentence(frame, id) : whole,
+    frame.azs.some((zone) => zone.id === id) ? zoneNameIn(frame, id) : whole,
   );
 }

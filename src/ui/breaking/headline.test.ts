@@ -23,7 +23,7 @@ test('it counts the wrong rows, and gives a wrong sum beside the right one', () 
   ).toContain('3 keys are wrong');
   const sums = (value: number) =>
     valueEqualityEvidence({ label: 'upstreamSum', at: 0, value: 100 }, { label: 'copiedSum', at: 0, value });
-  expect(headline({ receipt: sums(90) })).toContain('90 where there are 100');
+  expect(headline({ receipt: sums(90) })).toContain('the total is 90 instead of 100');
   expect(headline({ receipt: sums(100) })).toBe(headline());
 });
 

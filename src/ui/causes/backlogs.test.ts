@@ -24,9 +24,9 @@ test('each cut counts the messages that wait behind it', () => {
     ['fault.zone-cut-off', 'az-3'],
   ];
   expect(notes(cuts, false)).toEqual([
-    'store-1 store-2: link cut · 3 waiting',
-    'store-2 store-3: link cut',
-    'az:az-3: 12 messages wait',
+    'store-1 store-2: partitioned · 3 queued',
+    'store-2 store-3: partitioned',
+    'az:az-3: 12 messages queued',
   ]);
 });
 

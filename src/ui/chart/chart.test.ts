@@ -13,7 +13,7 @@ import { latencyLayers } from './latency.ts';
 import { layOutChart } from './layout.ts';
 import { plotShapes } from './plot.ts';
 import { LINE_BREAK_US, lineSegmentsOf, toStepLine } from './samples.ts';
-import { downwardLagScale, linearScale, logScale } from './scales.ts';
+import { easedLinearScale, linearScale, logScale } from './scales.ts';
 import { decadeTicks, timeTicks } from './ticks.ts';
 import { ticksOnTimeAxis } from './time-axis.ts';
 import { fractionOnEqualColumnAxis, timeAtX, xOfTime } from './time-scale.ts';
@@ -75,10 +75,10 @@ describe('scales', () => {
     expect([0, 10, 1e4].map(logScale(1, 100).heightOf)).toEqual([0, 0.5, 2]);
   });
 
-  test('of lag run downwards, with the goal’s ticks as far as they are in sight', () => {
-    const scale = downwardLagScale(2 * S, 5 * S);
-    expect([0, S].map(scale.heightOf)).toEqual([1, 0.5]);
-    expect(scale.ticks(5)).toEqual([0, S]);
+  test('of lag grow upward, with the goal’s ticks as far as they are in sight', () => {
+    const scale = easedLinearScale(2 * S, 5 * S);
+    expect([0, S].map(scale.heightOf)).toEqual([0, 0.5]);
+    expect(scale.ticks(5)).toEqual([S]);
   });
 
   test('of latency have two ticks or more when logarithmic, however low the plot', async () => {
@@ -99,7 +99,7 @@ describe('scales', () => {
     await fc.assert(
       fc.property(fc.integer({ min: 100, max: 50_000 }), fc.nat(9), fc.nat(40), (medianUs, times, tenths) => {
         const latency = latencyScale(medianUs, times * medianUs, new Easing().after(null));
-        for (const scale of [latency, downwardLagScale(medianUs, medianUs)]) {
+        for (const scale of [latency, easedLinearScale(medianUs, medianUs)]) {
           const heights = scale.ticks(tenths / 10).map(scale.heightOf);
           expect(heights.some((height) => height > 0 && height < 1)).toBe(true);
         }
@@ -248,14 +248,14 @@ test('a curve that leaves its plot keeps its slope up to the edge', () => {
   const samples = [0, 4 * S].map((at) => ({ at, value: at }));
   const layers: PlotLayer[] = [{ is: 'curve', samples, colour: 'ink' }];
   const [curve] = plotShapes(
-    { box: rect(100, 0, 400, 100), scale: downwardLagScale(S, S), layers },
+    { box: rect(100, 0, 400, 100), scale: easedLinearScale(S, S), layers },
     AXIS,
     COLOURS,
   );
   const points = curve?.is === 'polyline' ? curve.points : [];
   expect(points.map(({ x, y }) => [Math.round(x), Math.round(y)])).toEqual([
-    [100, 0],
-    [202, 102],
-    [500, 102],
+    [100, 100],
+    [205, -5],
+    [500, -5],
   ]);
 });

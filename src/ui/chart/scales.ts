@@ -20,18 +20,15 @@ export function logScale(low: number, high: number): Scale {
   };
 }
 
-/** Returns the range of the resolved-ts view's (tide's) lag axis, with a margin beyond the worst lag. */
+/** Returns the range of the lag axis, which is also the depth of the resolved-ts view, with a margin beyond the worst lag. */
 export function lagAxisMaxFor(worstUs: number): number {
   return roundUpToNiceNumber(Math.max(500_000, worstUs * 1.22), [1, 2, 3, 5, 8]);
 }
 
-/**
- * Returns a lag scale that runs downwards from 0, as in the resolved-ts view. While its range `depthUs` is animated towards `goalUs`, the
- * ticks are already those of `goalUs`.
- */
-export function downwardLagScale(depthUs: number, goalUs: number): Scale {
+/** Returns a linear scale without a tick at 0. While its range `top` is animated toward `goal`, the ticks are already those of `goal`. */
+export function easedLinearScale(top: number, goal: number): Scale {
   return {
-    heightOf: (us) => 1 - us / depthUs,
-    ticks: (count) => innerTicks(goalUs, count).filter((us) => us < depthUs),
+    ...linearScale(top),
+    ticks: (count) => innerTicks(goal, count).filter((value) => value > 0 && value < top),
   };
 }

@@ -5,7 +5,7 @@ import { messageHoverCardLines, messageContentLabel, timerName } from './labels.
 
 test.each([
   ['MsgApp', ['prepare-merge', 'txn'], 'append: prepare merge, transaction'],
-  ['gone', ['capture-b'], 'capture B is gone'],
+  ['gone', ['capture-b'], 'capture B left'],
   ['error', ['EpochNotMatch'], 'EpochNotMatch'],
   ['pd.get-members-response', [], 'get members reply'],
 ])('%s %j is labelled in plain words', (what, of, label) => {

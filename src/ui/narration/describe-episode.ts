@@ -502,5 +502,5 @@ function clientZoneOf({ command, data }: DescribedCommand): string | null {
     isInClientZone(transfer.from) === isInClientZone(transfer.to)
   )
     return null;
-  return say.story.inSentence(zoneName(zone));
+  return zoneName(zone);
 }

@@ -7,7 +7,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { simulatesRollingRestart } from '../../scenario/document/imported.ts';
 import { unavailableRegions, zonesWithStores } from '../base/lookup.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { realRegionCount, plannedStepCount, upstreamStores } from '../subjects/imported.ts';
 import { describePdOutage } from './situation.ts';
@@ -73,7 +73,7 @@ function tellOutage(
     unhealthyStores.length > zones.length &&
     stores.every(({ az: zone, health }) => health !== 'up' || zones.every(({ id }) => id !== zone));
   const subjectText = isWholeZoneOut
-    ? words.list(zones.map(({ id }) => zoneInSentence(frame, id)))
+    ? words.list(zones.map(({ id }) => zoneNameIn(frame, id)))
     : namesOf(unhealthyStores.map(({ id }) => id));
   const isDown = unhealthyStores.every(({ health }) => health === 'down');
   const cause =

@@ -24,5 +24,5 @@ export function processLink(process: ProcessId): string {
 
 export function zoneLink(zone: string, { frame }: CommandNarrationData): string {
   const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
-  return marked`[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
+  return marked`[[az:${zone}|${zoneName(row)}]]`;
 }

@@ -44,10 +44,10 @@ test('the parts of an outcome tell what is missing', () => {
   const service = { offered: 1, waiting: 1, oldestWaitingMs: 4_000, withoutServiceMs: 4_000, gaps: [SILENT] };
   const safety = { judged: 2, violated: ['c'], noticed: [] };
   expect(parts(outcomeWith({ atMs: 5_000, safety, delivery: [FEED] }, service))).toEqual([
-    'Violated: Leaders are single. No client or target noticed.',
-    'No write to Region 2 has been acknowledged for 4.0 s. The only thread is waiting. Time without service: 4.0 s of 5.0 s.',
+    'Violated: Leaders are single. Clients and the downstream were not affected.',
+    'No write to Region 2 has been acknowledged for 4.0 s. The only thread is waiting. Writes were unavailable for 4.0 s of 5.0 s.',
     'Changefeed cf-1 is 1.2 s behind.',
-    'Nothing was left out.',
+    'No checks were skipped.',
   ]);
 });
 
@@ -65,19 +65,25 @@ test('readers have a part of their own, with the gap that is open and a longer o
 
 test('before anything has run, no part says that something holds', () => {
   const [safety, service] = parts(outcomeWith({ atMs: 0, safety: { judged: 0, violated: [], noticed: [] } }));
-  expect([safety, service]).toEqual(['No check has judged anything yet.', 'Nothing has run yet.']);
+  expect([safety, service]).toEqual(['No checks have run yet.', 'Nothing has run yet.']);
 });
 
 const OUTAGE: Effect = { figure: 'withoutService', subject: null, a: 0, b: 9_900 };
 const FASTER: Effect = { figure: 'latency', subject: null, a: 3.5, b: 2.1 };
 
 test.each<[readonly Effect[], string]>([
-  [[], 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.'],
-  [[OUTAGE], 'The variant is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s.'],
-  [[FASTER], 'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average, not 3.5 ms.'],
+  [[], 'No significant difference in availability, latency, lag, view restarts or cross-AZ traffic.'],
+  [
+    [OUTAGE],
+    'The variant is worse in 3 of 3 pairs of runs: writes are unavailable for 9.9 s instead of 0 s.',
+  ],
+  [
+    [FASTER],
+    'The variant is better in 3 of 3 pairs of runs: writes take 2.1 ms on average instead of 3.5 ms.',
+  ],
   [
     [FASTER, OUTAGE],
-    'The variant has a gain and a price in 3 of 3 pairs of runs. The gain: writes take 2.1 ms on average, not 3.5 ms. The price: 9.9 s without service, not 0 s.',
+    'The variant is a trade-off in 3 of 3 pairs of runs. Benefit: writes take 2.1 ms on average instead of 3.5 ms. Cost: writes are unavailable for 9.9 s instead of 0 s.',
   ],
   [
     [{ figure: 'violation', subject: 'causality', a: 0, b: 2 }],
@@ -94,7 +100,7 @@ test('many effects are counted, in Chinese too', async () => {
     a: 500,
     b: 4_000,
   }));
-  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind, not 0.5 s; 2 more\.$/);
+  expect(describeRunDifference(lags, 'edit')).toMatch(/c is up to 4.0 s behind instead of 0.5 s; 2 more\.$/);
   await loadLanguage('zh');
   expect(describeRunDifference(lags, 'edit')).toMatch(/^从修改处起，结果更差：.*另有 2 项。$/);
 });

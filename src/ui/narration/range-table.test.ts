@@ -49,16 +49,16 @@ test('a range is named exactly to the millisecond', () => {
 
 test('a table has the writes, their latency and the changefeed, with a dash where nothing was measured', () => {
   expect(tableOf([BUSY, EMPTY])).toEqual({
-    'Writes · a second': ['1,200 · 600', '0 · 0'],
+    'Writes · per second': ['1,200 · 600', '0 · 0'],
     'Median · p99': ['3.3 ms · 1.3 s', '– · –'],
-    'CDC p99 · worst lag': ['717 ms · 2.5 s', '– · –'],
+    'CDC p99 · peak lag': ['717 ms · 2.5 s', '– · –'],
   });
   expect(timeRangeTableNote([BUSY, EMPTY])).toBe('');
 });
 
 test('it has no row for a changefeed that the run lacks, and no CDC p99 where nothing arrived', () => {
-  expect(Object.keys(tableOf([EMPTY]))).toEqual(['Writes · a second', 'Median · p99']);
-  expect(tableOf([{ ...EMPTY, worstLagMs: 4_000 }])['Worst lag']).toEqual(['4.0 s']);
+  expect(Object.keys(tableOf([EMPTY]))).toEqual(['Writes · per second', 'Median · p99']);
+  expect(tableOf([{ ...EMPTY, worstLagMs: 4_000 }])['Peak lag']).toEqual(['4.0 s']);
 });
 
 test.each([
@@ -98,8 +98,8 @@ test('each design adds the figures of its own chart', () => {
   const added = (design: RangeTableOptions['design']) =>
     Object.entries(tableOf([figures], { design })).slice(3);
   expect(added('ticdc')).toEqual([['Median lag', ['0.9 s']]]);
-  expect(added('undo')).toEqual([['At risk: median · worst', ['1.4 s · 2.2 s']]]);
-  expect(added('follower-replication')).toEqual([['Across zones, a write', ['2.7 kB']]]);
+  expect(added('undo')).toEqual([['At risk: median · peak', ['1.4 s · 2.2 s']]]);
+  expect(added('follower-replication')).toEqual([['Cross-AZ per write', ['2.7 kB']]]);
   expect(added('partial-checkpoints').map(([, cells]) => cells)).toEqual([
     ['1.5 s · 9.0 s'],
     ['1.5 s · 9.0 s'],
@@ -113,12 +113,12 @@ test('reads get a row where they are asked for, and there are any', () => {
     tableOf([reading]),
     tableOf([BUSY], { hasReads: true }),
   ];
-  expect(tables.map((table) => table['Reads a second'])).toEqual([['2.5'], undefined, undefined]);
+  expect(tables.map((table) => table['Reads per second'])).toEqual([['2.5'], undefined, undefined]);
 });
 
 test('the lag of a changefeed’s start has a row of its own', () => {
   expect(tableOf([{ ...BUSY, worstLagMs: 1_700, worstLagOnceStartedMs: 700 }, BUSY])).toMatchObject({
-    'CDC p99 · worst lag': ['717 ms · 0.7 s', '717 ms · 2.5 s'],
-    'Lag while starting': ['1.7 s', '–'],
+    'CDC p99 · peak lag': ['717 ms · 0.7 s', '717 ms · 2.5 s'],
+    'Lag during startup': ['1.7 s', '–'],
   });
 });

@@ -9,7 +9,7 @@ import type { UnfulfilledCommand } from '../../model/outcome.ts';
 import { inverseAction } from '../../scenario/actions/inverse.ts';
 import { userAddedPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
 import { describeCause } from '../base/cause-text.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { txnEndActions } from '../offers/txn-offers.ts';
@@ -69,7 +69,7 @@ export function remainingRepairButtons(
   for (const { id, az, health } of frame.processes.filter((row) => row.health !== 'up' && !row.isGone)) {
     const signal = health === 'down' ? 'restart' : 'resume';
     addRepair({ do: signal, process: id }, words[signal](say.story.process(id)));
-    if (health === 'down') addRepair({ do: 'restartAz', az }, words.restartAz(zoneInSentence(frame, az)));
+    if (health === 'down') addRepair({ do: 'restartAz', az }, words.restartAz(zoneNameIn(frame, az)));
   }
   const isGone = (name: unknown) => frame.processes.some((row) => row.id === name && row.isGone);
   for (const { id, says } of frame.faults)

@@ -9,9 +9,15 @@ const OPEN = { since: S, until: null, regions: 2, stores: [3], isRepaired: false
 const REPAIRED = { ...OPEN, until: 5.2 * S, regions: 0, isRepaired: true };
 
 test.each([
-  ['a remedy counts the short Regions', LIMIT, 2, OPEN, /^2 Regions are still short/],
+  ['a remedy counts the short Regions', LIMIT, 2, OPEN, /^2 Regions are still under-replicated/],
   ['a kill does not', KILL, 1, OPEN, /^$/],
-  ['a repair is timed from the loss', LIMIT, 2, REPAIRED, /whole 4\.2\ss after the loss; data here is small/],
+  [
+    'a repair is timed from the loss',
+    LIMIT,
+    2,
+    REPAIRED,
+    /fully replicated 4\.2\ss after the failure; the data set is small/,
+  ],
   ['a later command does not claim it', LIMIT, 6, REPAIRED, /^$/],
   ['a store’s return is no repair', KILL, 1, { ...REPAIRED, isRepaired: false }, /^$/],
 ])('%s', (_, action, fromS, shortage, expected) => {
@@ -20,6 +26,6 @@ test.each([
 
 test('the data of a large Region is not called little', () => {
   expect(shortageText(LIMIT, 2 * S, { shortage: REPAIRED, regions: [{ bytes: 1e9 }] })).toMatch(
-    /after the loss\.$/,
+    /after the failure\.$/,
   );
 });

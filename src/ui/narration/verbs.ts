@@ -11,7 +11,7 @@ import { upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { ActionHighlights } from './highlights.ts';
 import { zoneCutFault, cutZoneAction } from '../base/cut-zones.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 
 export const DEFAULT_ACTION_VERB_IDS = ['split', 'merge', 'move', 'kill'] as const;
 /**
@@ -214,7 +214,7 @@ function cutVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb | 
   return {
     id: 'cut',
     action,
-    target: zoneInSentence(frame, readerZone),
+    target: zoneNameIn(frame, readerZone),
     about: [refTo.zone(readerZone)],
     ...(zoneCut && { name: 'reconnect' }),
   };

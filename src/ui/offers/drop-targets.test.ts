@@ -25,7 +25,11 @@ describe('dropTargetsFor', () => {
 
   it('lets a follower go only where there is no replica', () => {
     expect(dropTargetsFor(without, 'peer:2@1')).toEqual([
-      { store: 2, offers: [], impossible: 'it has a replica already; only leadership can be handed over' },
+      {
+        store: 2,
+        offers: [],
+        impossible: 'this store already has a replica, so you can only transfer the leader to it',
+      },
       expect.objectContaining({ store: 3, impossible: '' }),
     ]);
   });

@@ -5,7 +5,7 @@ import { injectableErrorsOf, nameOfError } from '../../model/target-errors.ts';
 import { refTo } from '../base/refs.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { healLabelKeyOf } from './common-offers.ts';
 import { offerFormAction, offerOneClickAction } from './offer.ts';
@@ -35,14 +35,14 @@ export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] 
           zoneCutFault(frame.faults, zone)?.id ?? `cut-${zone}`,
           'partition-az',
           { az: zone },
-          say.offers.cutZone(zoneInSentence(frame, zone)),
+          say.offers.cutZone(zoneNameIn(frame, zone)),
           [refTo.zone(zone)],
         ),
       );
   }
   for (const [a, b] of pairsOf(frame.azs)) {
     const linkEnds = { from: `az:${a.id}`, to: `az:${b.id}` };
-    const linkLabel = say.map.link(zoneInSentence(frame, a.id), zoneInSentence(frame, b.id));
+    const linkLabel = say.map.link(zoneNameIn(frame, a.id), zoneNameIn(frame, b.id));
     const targetRefs = [refTo.link(a.id, b.id)];
     const withZones = [...targetRefs, refTo.zone(a.id), refTo.zone(b.id)];
     offers.push(

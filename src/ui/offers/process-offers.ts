@@ -6,7 +6,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { stopsGracefully } from '../../model/servers.ts';
 import { workerCountChange } from '../../scenario/document/clicks.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
@@ -76,7 +76,7 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
     ]),
   );
   const addCaptureOffers = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
-    offerProcessAction({ do: 'addCapture', az: zone }, say.offers.addCapture(zoneInSentence(frame, zone)), [
+    offerProcessAction({ do: 'addCapture', az: zone }, say.offers.addCapture(zoneNameIn(frame, zone)), [
       refTo.zone(zone),
       ...frame.captures
         .filter((row) => row.az === zone)

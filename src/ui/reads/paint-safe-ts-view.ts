@@ -3,7 +3,7 @@ import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { drawDot, withOpacity, horizontalLine, verticalLine, penTextWidth } from '../base/pen.ts';
 import type { TextStyle } from '../base/pen.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { columnGapFor } from '../stage/layout.ts';
 import { paintArrowhead } from '../stage/paint-writes.ts';
@@ -249,7 +249,7 @@ function paintNames(
     },
     {
       name: words.safeTs,
-      means: words.safeMeans(zoneInSentence(frame, reader.az)),
+      means: words.safeMeans(zoneNameIn(frame, reader.az)),
       colour: colours.deep,
       at: first?.safeY ?? null,
     },

@@ -4,7 +4,7 @@ import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextWidth } from '../base/pen.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
@@ -265,7 +265,7 @@ function latencyLabel(
   return playheadValueShapes(context, axis, values, valueLabels);
 }
 
-/** Plots the age of the safe ts in a read client's zone, with age increasing downwards as in the resolved-ts view (tide). */
+/** Plots the age of the safe ts in a read client's zone. */
 function agePlot(
   context: PaintContext,
   axis: TimeAxis,
@@ -275,8 +275,8 @@ function agePlot(
 ): Plot {
   const { colours, layout, frame, unit, now } = context;
   const words = say.reads;
-  const label = (us: number) => (us === 0 ? '' : seconds(us));
-  const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
+  const grid = { tickPx: layout.isCompact ? 24 : 34, label: seconds, halo: colours.paper };
+  const values = { box, scale, grid };
   const replica = oldestSafeTsInZone(frame, reader);
   const ageUs = replica === undefined || replica.ts === TS_ZERO ? NaN : timestampAgeUs(replica.ts, context);
   const ageSamples = (reader.history?.safeAges ?? []).flatMap(({ at, us }) =>
@@ -284,13 +284,13 @@ function agePlot(
   );
   const samples = [...ageSamples, { at: now, value: ageUs }];
   const stalenessUs = reader.bounded ? null : requestedStalenessUs(reader);
-  const titleY = box.y + box.h - Math.max(10, 14 * unit);
+  const titleY = box.y + Math.max(10, 14 * unit);
   const askedY = stalenessUs === null ? Infinity : yOfValue(values, stalenessUs);
   const title = text(
-    words.chart.age(zoneInSentence(frame, reader.az)),
+    words.chart.age(zoneNameIn(frame, reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
     // Move the plot's title if the dashed line of the requested staleness would run through it.
-    Math.abs(askedY - titleY) < 9 ? askedY - 10 : titleY,
+    Math.abs(askedY - titleY) < 9 ? askedY + 10 : titleY,
     {
       colour: colours.deep,
       size: layout.isStacked ? 12 : 14,
@@ -311,7 +311,7 @@ function agePlot(
       ...lineSegmentsOf(samples, Infinity).map((run): PlotLayer => ({
         is: 'area',
         samples: run,
-        base: Infinity,
+        base: 0,
         colour: colours.waterBottom,
       })),
       {
@@ -337,7 +337,7 @@ function agePlot(
         ? []
         : [{ is: 'dots', samples: samples.slice(-1), radius: 4, colour: colours.deep } as const]),
     ],
-    notes: [title, ...playheadValueShapes(context, axis, values, [{ ...figure, y: y - 24 * unit }])],
+    notes: [title, ...playheadValueShapes(context, axis, values, [{ ...figure, y: y + 14 * unit }])],
   };
 }
 
@@ -368,7 +368,7 @@ function endLayers(
           {
             is: 'label',
             sample: { at: window.to, value: end.value },
-            offset: { x: -6, y: 14 },
+            offset: { x: -6, y: -12 },
             words: label,
             ...textStyle,
           } as const,

@@ -4,7 +4,7 @@ import type { ReadRow } from '../../model/read-rows.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
@@ -66,7 +66,7 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
   return (
     <StageButton
       target={ref}
-      name={say.reads.spoken(reader.id, zoneInSentence(frame, reader.az), name, state)}
+      name={say.reads.spoken(reader.id, zoneNameIn(frame, reader.az), name, state)}
       description={reader.process}
       className="stage-reader"
       state={reader.state}

@@ -132,7 +132,7 @@ describe('captions', () => {
     });
     expect(long).toMatchObject({
       ok: false,
-      error: 'A caption has at most 2000 characters, and this one has 3000.',
+      error: 'A caption can have at most 2000 characters, but this one has 3000.',
     });
   });
 });

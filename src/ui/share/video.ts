@@ -55,7 +55,7 @@ export async function renderVideo(
   const [width, height] = [pane.clientWidth & ~1, pane.clientHeight & ~1];
   const canvas = new OffscreenCanvas(width, height + ATTRIBUTION_HEIGHT);
   const ctx = canvas.getContext('2d', { willReadFrequently: true });
-  if (ctx === null) throw new Error('the browser gives no canvas');
+  if (ctx === null) throw new Error('the browser could not create a canvas');
   const target = new media.BufferTarget();
   const output = new media.Output({ format: new media.WebMOutputFormat(), target });
   const source = new media.VideoSampleSource({ codec: 'vp8', bitrate: media.QUALITY_HIGH });
@@ -91,6 +91,6 @@ export async function renderVideo(
   }
   await output.finalize();
   const { buffer } = target;
-  if (buffer === null) throw new Error('the encoder gave no film');
+  if (buffer === null) throw new Error('the encoder did not produce a video');
   return new Blob([buffer], { type: 'video/webm' });
 }

@@ -7,7 +7,7 @@ import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { lateBacklogOf } from '../base/sink-trouble.ts';
 import { idleCaptureLabels } from './idle-capture.ts';
@@ -56,7 +56,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
   const tag = rect(left + nameW, lane.y + pad, 0, lane.h - 2 * pad);
-  const zone = zoneInSentence(frame, capture.az);
+  const zone = zoneNameIn(frame, capture.az);
   const isCutOff = zoneCutFault(frame.faults, capture.az) !== undefined;
   const canMend = health !== 'up' && frame.recovery === null;
   const repairAction = health === 'down' ? 'restart' : 'resume';

@@ -44,7 +44,7 @@ function AboveZones(props: StageRowProps) {
   const { client, isCompact, unit } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
-  const zoneText = zone && words.inZone(say.story.inSentence(zoneName(zone)));
+  const zoneText = zone && words.inZone(zoneName(zone));
   // A lesson shows only what it teaches, so it has the load's control only once the load has changed.
   const hasControl = lessonIfOpen(props.state) === null || frame.load.times !== 1;
   const w = hasControl ? loadControlBox(layout, frame.load).x : client.x - 4;

@@ -49,7 +49,7 @@ test('a disk stands below its store, and a process without a row is named', () =
     ['fault.disk-stalled', 'store-2'],
     ['fault.link-cut', 'capture-a', 'etcd-1', 'both'],
   ]);
-  expect(placed.map(({ words }) => words)).toEqual(['disk stalls', 'capture-a ↔ etcd-1: link cut']);
+  expect(placed.map(({ words }) => words)).toEqual(['disk stalled', 'capture-a ↔ etcd-1: partitioned']);
   expect(placed.map(({ box }) => cells.filter(({ y }) => y < box.y).length)).toEqual([2, 3]);
 });
 

@@ -50,7 +50,7 @@ export interface StageContentOptions {
   readonly showsReads?: boolean;
   /**
    * The metric to chart for the system design being shown. If the resolved-ts view is shown, the lag plot is drawn instead, since it shares
-   * that view's scale.
+   * that view's range.
    */
   readonly chart?: ChartId;
   /** True if the panel of materialized views replaces all rows of the cluster diagram. */

@@ -9,7 +9,7 @@ import {
   runActionButtonVerb,
 } from '../actions/action-button-verbs.ts';
 import { isZoneRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
-import { zoneInSentence } from '../base/zone-name.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
 import type { ActionButtonVerb } from '../narration/verbs.ts';
@@ -77,7 +77,7 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
             if (event.target instanceof Node && spot.contains(event.target)) event.preventDefault();
           }}
         >
-          {zone !== undefined && <small>{say.story.stage.inZone(zoneInSentence(frame, zone))}</small>}
+          {zone !== undefined && <small>{say.story.stage.inZone(zoneNameIn(frame, zone))}</small>}
           {verbs.map((verb) => (
             <button
               key={verb.id}

@@ -30,10 +30,10 @@ describe('news', () => {
     const [first, ...rest] = LATER.regions;
     if (first === undefined) throw new Error('a Region');
     expect(words(START, { ...LATER, regions: [{ ...first, leader: 0 }, ...rest] })).toEqual([
-      'Region 1 has no leader: an election follows.',
+      'Region 1 has no leader and is waiting for an election.',
     ]);
     expect(words(START, { ...LATER, regions: [{ ...first, leader: 3 }, ...rest] })).toEqual([
-      'Store 3 leads Region 1.',
+      'Store 3 is now the leader of Region 1.',
     ]);
   });
 
@@ -41,7 +41,7 @@ describe('news', () => {
     const many = testFrame(3, ['b', 'd', 'f', 'h', 'k', 'n', 'p']);
     const all = words(led(many, 1), led({ ...many, at: many.at + 1 }, 2));
     expect(all).toHaveLength(4);
-    expect(all.at(-1)).toBe('5 more changes of leaders.');
+    expect(all.at(-1)).toBe('5 more leader changes.');
   });
 
   it('tells a violation once, at once', () => {
@@ -52,7 +52,7 @@ describe('news', () => {
     const announcements = announcementsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
     expect(announcements).toEqual([
       { weight: 'urgent', words: 'Violated: Leaders are single.' },
-      { weight: 'major', words: 'The run has ended: Guarantee broken.' },
+      { weight: 'major', words: 'The run has ended: Invariant violated.' },
     ]);
     expect(words(broken, { ...broken, at: broken.at + 1 })).toEqual([]);
   });

@@ -173,7 +173,7 @@ describe('Controller', () => {
     controller.select('az:az-2');
     await expect
       .poll(() => store.getState().inspection, { timeout: 30_000 })
-      .toMatchObject({ ref: 'az:az-2', title: 'Zone 2' });
+      .toMatchObject({ ref: 'az:az-2', title: 'AZ 2' });
   });
 
   it('reports an engine that throws as a crash', async () => {

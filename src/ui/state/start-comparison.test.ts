@@ -25,7 +25,7 @@ async function pageWithRun() {
 test.each([
   ['soon', say.errors.unknownTime('soon')],
   ['0s', say.errors.unknownTime('0s')],
-  ['700s', expect.stringMatching(/^700s is after the run’s end, at /)],
+  ['700s', expect.stringMatching(/^700s is after the end of the run \(/)],
 ])('a comparison until %s is refused', async (until, error) => {
   const { compare, ended } = await pageWithRun();
   expect(compare(until)).toMatchObject({ stage: 'failed', error });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { LagCurve } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { downwardLagScale } from '../chart/scales.ts';
+import { easedLinearScale } from '../chart/scales.ts';
 import {
   TEST_TIME_AXIS,
   testPaintContext,
@@ -33,14 +33,14 @@ const checkpoint = (atMs: number, ageMs: number) => ({
   ts: TS_ZERO,
 });
 
-/** Returns a test lag plot, in which a lag of 0 is at y = 300, and each second is 50 px lower. */
+/** Returns a test lag plot, in which a lag of 0 is at y = 500, and each second is 50 px higher. */
 function plotOf(lags: LagCurve[], { state, ...rest }: DeepPartial<PaintContext> = {}) {
   const context = testPaintContext({ state: { journal: testJournalWindow({ lags }), ...state }, ...rest });
   return lagPlot(
     context,
     TEST_TIME_AXIS,
     LOWER_PLOT_BOX,
-    downwardLagScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US),
+    easedLinearScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US),
   );
 }
 
@@ -53,21 +53,20 @@ test('the worst lag is the highest peak in view, or the present age of the check
   expect(worstLagIn(undefined, ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US)).toBe(0);
 });
 
-test('the top edge is labelled as now, except on a phone', () => {
-  expect([0, ONE_SECOND_IN_US].map((us) => plotOf([]).grid?.label(us))).toEqual([words.now, '1 s']);
-  expect(plotOf([], { layout: { isStacked: true } }).grid?.label(0)).toBe('');
+test('the area between the curve and zero is filled', () => {
+  expect(plotLayersOfKind(plotOf([curve([2_000, 1_000])]), 'area')).toMatchObject([{ base: 0 }]);
 });
 
-test('the title stands at the bottom, and on a phone moves up if the curve begins in the lower half', () => {
+test('the title is at the top, and on a phone moves down if the curve starts in the upper half', () => {
   const titleAt = (ms: number, isStacked: boolean) => {
-    // The curve always ends in the lower half, so only its height at the title can decide.
+    // The curve always ends in the upper half, so only its height at the title can decide.
     const lags = [curve([1_000, ms], [4_000, 4_000])];
     return textPositionsOf(plotOf(lags, { layout: { isStacked } }).notes)[words.lag];
   };
   expect([titleAt(3_000, false), titleAt(1_000, true), titleAt(3_000, true)]).toEqual([
-    [110, 484],
-    [110, 484],
-    [110, 309],
+    [110, 316],
+    [110, 316],
+    [110, 490],
   ]);
 });
 
@@ -120,13 +119,13 @@ describe('after a click at 2 s', () => {
     expect([2_400, 900].map(filledTo)).toEqual([['2000:2000 2500:2400 3000:2000'], []]);
   });
 
-  test('the deepest point since then is labelled, once the curve is 10 px clear of it', () => {
+  test('the highest point since then is labelled, once the curve is 10 px clear of it', () => {
     const labelsOf = (lags: LagCurve) => plotLayersOfKind(plotOf([lags], { state: clicked(2_400) }), 'label');
     expect(labelsOf(spike)).toMatchObject([
       {
         words: '2.4 s',
         sample: { at: 2.5 * ONE_SECOND_IN_US, value: 2.4 * ONE_SECOND_IN_US },
-        offset: { y: 8 },
+        offset: { y: -8 },
       },
     ]);
     expect(labelsOf(curve([2_500, 2_400], [3_000, 2_300]))).toEqual([]);
@@ -142,17 +141,17 @@ describe('the figure', () => {
   const heightOf = (...given: Parameters<typeof notesOf>) => textPositionsOf(notesOf(...given))['1.2 s']?.[1];
 
   test('stands beside the dot that ends the curve, and stays inside the plot', () => {
-    expect(notesOf(900, 1_000)).toContainEqual(expect.objectContaining({ points: [{ x: 400, y: 350 }] }));
+    expect(notesOf(900, 1_000)).toContainEqual(expect.objectContaining({ points: [{ x: 400, y: 450 }] }));
     expect(textPositionsOf(notesOf(900, 1_000))).toMatchObject({
-      '1.2 s': [408, 346],
-      [words.behind]: [408, 364],
+      '1.2 s': [408, 446],
+      [words.behind]: [408, 464],
     });
-    expect([heightOf(0, 0), heightOf(3_900, 4_000)]).toEqual([314, 470.6]);
+    expect([heightOf(0, 0), heightOf(3_900, 4_000)]).toEqual([470.6, 314]);
   });
 
   test('rests at the last peak during play, if the checkpoint’s steps are small', () => {
     expect([heightOf(1_700, 2_000), heightOf(1_700, 2_000, true), heightOf(900, 2_000, true)]).toEqual([
-      386, 396, 346,
+      406, 396, 446,
     ]);
   });
 

@@ -39,25 +39,24 @@ export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimT
   return Math.max(currentLagUs, ...(curve?.points ?? []).flatMap(({ at, us }) => (at >= from ? [us] : [])));
 }
 
-/** Plots the changefeed's lag, increasing downwards as in the resolved-ts view (tide). */
+/** Plots the changefeed's lag: the higher the curve, the further behind. */
 export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale): Plot {
   const { colours, changefeed, layout, unit } = context;
   const words = say.story.chart;
-  // On a phone, omit the "now" label at the plot's top edge, which would be too close to the time axis.
-  const nowLabel = layout.isStacked ? '' : words.now;
-  const label = (us: number) => (us === 0 ? nowLabel : seconds(us));
-  const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
+  const grid = { tickPx: layout.isCompact ? 24 : 34, label: seconds, halo: colours.paper };
+  const values = { box, scale, grid };
   const curve = lagCurveOf(changefeedLagCurves(context), changefeed);
   // In a short plot the title goes into the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
   const drawnSamples = curve === undefined ? [] : lagSamplesUntil(curve, context.now);
   const lagNearTitleUs = samplesFromTime(titleAt, drawnSamples)[0]?.value ?? 0;
-  const isAtTop = layout.isStacked && yOfValue(values, lagNearTitleUs) > box.y + box.h / 2;
-  const titleY = isAtTop ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
+  const isAtTop = !layout.isStacked || yOfValue(values, lagNearTitleUs) > box.y + box.h / 2;
+  const titleY = isAtTop ? box.y + Math.max(10, 16 * unit) : box.y + box.h - 10;
   const title = text(words.lag, box.x + (layout.isCompact ? 6 : 10), titleY, {
     colour: colours.deep,
     size: layout.isStacked ? 12 : 15,
     weight: 600,
+    halo: colours.panel,
   });
   return {
     ...values,
@@ -69,7 +68,7 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
     ],
     notes: [
       title,
-      ...addedCurvesLegend(context, 'lag', box, box.y + (isAtTop ? 23 : 10)),
+      ...addedCurvesLegend(context, 'lag', box, isAtTop ? titleY + 16 : box.y + 10),
       ...lagLabel(context, axis, values, curve),
     ],
   };
@@ -82,7 +81,7 @@ function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, c
   const others = changefeedLagCurves(context).filter((other) => other.changefeed !== curve.changefeed);
   const deep = { is: 'curve', colour: colours.deep } as const;
   return [
-    { is: 'area', samples, base: Infinity, colour: colours.waterBottom },
+    { is: 'area', samples, base: 0, colour: colours.waterBottom },
     ...twinLayers(context, axis, samples),
     ...others.map((other) => ({
       ...deep,
@@ -131,8 +130,8 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   const from = state.episode?.from ?? 0;
   const sample = samples.reduce((a, b) => (a.at <= from || b.value > a.value ? b : a));
   const y = yOfValue(values, sample.value);
-  if (y < yOfValue(values, must(samples.at(-1), 'the end of the curve').value) + 10) return [];
-  const offset = { x: -8, y: 8 };
+  if (y > yOfValue(values, must(samples.at(-1), 'the end of the curve').value) - 10) return [];
+  const offset = { x: -8, y: -8 };
   const textStyle = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
     { is: 'dots', samples: [sample], radius: 3.5, colour: colours.accent },

@@ -101,27 +101,27 @@ test('the readout is that of a write, or else of a line', () => {
   expect(painter.readoutAt({ x: 245, y: 200 })).toBeNull();
 });
 
-test('the lag’s plot is deep enough for the worst lag, and until the first checkpoint at least 2 s deep', () => {
+test('the lag’s plot is tall enough for the peak lag, and covers at least 2 s until the first checkpoint', () => {
   const isAt = (state: DeepPartial<UiState>, y: number) =>
     painted(state).painter.readoutAt({ x: 200, y })?.y === y;
-  expect([isAt(lagging(4_000), 460), isAt(lagging(750), 450)]).toEqual([true, true]);
+  expect([isAt(lagging(4_000), 340), isAt(lagging(750), 350)]).toEqual([true, true]);
   const checkpoint = { at: 4 * ONE_SECOND_IN_US, ageUs: 0, ts: TS_ZERO };
   const journal = testJournalWindow({
     lags: [{ changefeed: 'cf-1', points: testLagPoints([2_000, 500]), checkpoint }],
   });
-  expect(isAt({ journal }, 350)).toBe(true);
+  expect(isAt({ journal }, 450)).toBe(true);
 });
 
 test('a scale follows its goal smoothly only during play, and unless motion is reduced', () => {
   const secondPicture = (state: DeepPartial<UiState>) => {
     const { painter } = painted({ ...state, ...lagging(750) }, {}, undefined, 1_000);
     painted({ ...state, ...lagging(2_000) }, {}, painter, 1_110);
-    return [433, 499].flatMap((y) => painter.readoutAt({ x: 200, y })?.y ?? []).map(Math.round);
+    return [367, 301].flatMap((y) => painter.readoutAt({ x: 200, y })?.y ?? []).map(Math.round);
   };
   // The lag axis eases from a range of 1 s to 3 s, and is at 2 s after one half-life.
-  expect(secondPicture({ playing: true })).toEqual([500]);
-  expect(secondPicture({ playing: false })).toEqual([433]);
-  expect(secondPicture({ playing: true, reducedMotion: true })).toEqual([433]);
+  expect(secondPicture({ playing: true })).toEqual([300]);
+  expect(secondPicture({ playing: false })).toEqual([367]);
+  expect(secondPicture({ playing: true, reducedMotion: true })).toEqual([367]);
 });
 
 test('a lesson can point at each part that has room, with a ring 7 px inside it', () => {

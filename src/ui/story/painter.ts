@@ -19,7 +19,7 @@ import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { settingFlagShapes } from '../chart/setting-flags.ts';
 import { layOutChart } from '../chart/layout.ts';
 import { paintShapes } from '../chart/paint.ts';
-import { lagAxisMaxFor, downwardLagScale } from '../chart/scales.ts';
+import { lagAxisMaxFor, easedLinearScale } from '../chart/scales.ts';
 import type { TextShape } from '../chart/shapes.ts';
 import type { Scale } from '../chart/scales.ts';
 import { lagCurveOf } from '../stage/render-state.ts';
@@ -153,7 +153,7 @@ export class StagePainter {
         const plots = (readsModule?.readLatencyAndAgePlots ?? writePlots)(
           context,
           axis,
-          downwardLagScale(depthUs, targetDepthUs),
+          easedLinearScale(depthUs, targetDepthUs),
           ease,
         );
         const plot = readsModule === null ? plots.find(({ box }) => box === layout.latency) : undefined;

@@ -6,7 +6,7 @@ import type { CauseStatement } from '../../model/words/causes.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { LabelPlacer } from '../base/place-labels.ts';
-import { downwardLagScale, linearScale } from '../chart/scales.ts';
+import { easedLinearScale, linearScale } from '../chart/scales.ts';
 import {
   TEST_TIME_AXIS,
   testPaintContext,
@@ -105,7 +105,7 @@ function notesOn(
   const context = testPaintContext({ state: { journal: testJournalWindow({ costs }) }, ...parts });
   context.placer.taken.push(...taken);
   const notes = placeDisruptionLabels(context, TEST_TIME_AXIS, [
-    { box, scale: downwardLagScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US), layers: [] },
+    { box, scale: easedLinearScale(4 * ONE_SECOND_IN_US, 4 * ONE_SECOND_IN_US), layers: [] },
   ]);
   const dots = notes.shapes.flatMap((shape) => (shape.is === 'circles' ? shape.points : []));
   return {
@@ -120,11 +120,11 @@ const PD_1 = spike(2, 3, down('pd-1'));
 test('a spike has its cause in the top row from its start, and a dot; both lead to its waterfall', () => {
   const { places, dots, spots } = notesOn([PD_1]);
   expect(places).toEqual({ 'pd-1 is down': [205, 309] });
-  expect(dots).toEqual([{ x: 300, y: 450 }]);
+  expect(dots).toEqual([{ x: 300, y: 350 }]);
   const lag = { id: 'cf-1', at: 3 * ONE_SECOND_IN_US };
   expect(spots).toEqual([
     { box: { x: 202, y: 302, w: expect.closeTo(88.5), h: 14 }, lag },
-    { box: rect(288, 438, 24, 24), lag },
+    { box: rect(288, 338, 24, 24), lag },
   ]);
 });
 

@@ -177,7 +177,7 @@ function paintCheckpoints(
   yOf: (us: number) => number,
   ownY: number | null,
 ): void {
-  const { state, now, changefeed, layout } = context;
+  const { state, now, changefeed } = context;
   const colour = context.colours.deep;
   const right = box.x + box.w;
   for (const lagCurve of state.journal?.lags ?? [])
@@ -189,10 +189,6 @@ function paintCheckpoints(
       horizontalLine(context, box.x, right, yOf(lagAt(lagCurve.checkpoint, now)), { colour, width: 0.7 });
   if (ownY === null) return;
   horizontalLine(context, box.x, right, ownY, { colour, width: 2 });
-  // Extend the checkpoint's line to the lag plot, to show that the lag curve traces this level.
-  const { lag } = layout;
-  if (lag !== null && layout.hasChart && !layout.isStacked && !context.hidden.has('cluster'))
-    withOpacity(context, 0.4, () => horizontalLine(context, right, lag.x, ownY, { colour }));
 }
 
 /** Marks the worst checkpoint lag after the commands that are being narrated, once the checkpoint has recovered from it. */

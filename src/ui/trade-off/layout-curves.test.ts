@@ -31,8 +31,8 @@ function curvesOf(id: TradeOffDialId, name: string): TradeOffCurves {
 
 test.each([
   ['fr-vs-leader', 'own:1', /1 replica per zone, agents save nothing/],
-  ['fr-vs-leader', 'baseline:3', /from 7.4.kB to 2.8.kB\. The price/],
-  ['ckpt-global-vs-partial', 'own:20ms', /gain nothing/],
+  ['fr-vs-leader', 'baseline:3', /from 7.4.kB to 2.8.kB\. The cost/],
+  ['ckpt-global-vs-partial', 'own:20ms', /do not help/],
   ['capture-joins', 'own:1s', /3 of the healthy captures/],
 ] as const)('%s at %s tells a gain only where there is one', (id, name, words) => {
   expect(stripMarkup(describeTradeOff(curvesOf(id, name)))).toMatch(words);
@@ -54,7 +54,7 @@ test.each(['broken', 'unjudged', 'unfinished', 'degraded'] as const)(
       [0, 1],
       [3, 4],
     ]);
-    expect(describeTradeOff(curves)).not.toContain('stops service');
+    expect(describeTradeOff(curves)).not.toContain('makes writes unavailable');
     expect(noteOnTradeOff(curves).warns).toBe(status);
   },
 );
@@ -135,6 +135,6 @@ test('a note names the line whose runs have no result, if the other line is fine
     baselineRuns.includes(i) ? (results?.map((each) => ({ ...each, ...failure })) ?? null) : results,
   );
   expect(noteOnTradeOff({ ...fine, answers }).words).toMatch(
-    /only the run “by leader” could not be judged\. .*quiesce/,
+    /only the run “by leader” could not be checked\. .*quiesce/,
   );
 });

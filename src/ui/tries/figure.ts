@@ -6,7 +6,7 @@ import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { layOutChart } from '../chart/layout.ts';
 import { yOfValue } from '../chart/plot.ts';
-import { downwardLagScale, linearScale, logScale } from '../chart/scales.ts';
+import { linearScale, logScale } from '../chart/scales.ts';
 import { text, type Shape } from '../chart/shapes.ts';
 import { roundUpToNiceNumber } from '../chart/ticks.ts';
 import { xOfTime } from '../chart/time-scale.ts';
@@ -31,8 +31,8 @@ interface Curve {
 }
 
 /**
- * Lays out a curve for each simulated remedy, and labels those of the winner and of doing nothing. Lag grows downwards, as in the cluster
- * diagram. A latency spans decades, so its scale is logarithmic.
+ * Lays out a curve for each simulated remedy, and labels those of the winner and of doing nothing. A latency spans decades, so its
+ * scale is logarithmic.
  */
 export function triesFigure(
   report: TriesReport,
@@ -68,7 +68,7 @@ export function triesFigure(
     grid: report.plotted === 'repair' || report.plotted === 'scale-in' ? COUNT_GRID : GRID,
     scale: {
       latency: logScale(bottom, top),
-      lag: downwardLagScale(top, top),
+      lag: linearScale(top),
       repair: linearScale(top),
       'scale-in': linearScale(top),
     }[report.plotted],

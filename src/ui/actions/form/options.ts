@@ -2,7 +2,7 @@ import type { Frame, ProcessRow } from '../../../model/frame.ts';
 import { computeNodeNumberOf } from '../../../model/ids.ts';
 import { injectableErrorsOf } from '../../../model/target-errors.ts';
 import { describeCause } from '../../base/cause-text.ts';
-import { zoneInSentence } from '../../base/zone-name.ts';
+import { zoneNameIn } from '../../base/zone-name.ts';
 import { processDisplayName } from '../../offers/process-offers.ts';
 import { say } from '../../strings/index.ts';
 import { type FormField, type FormFieldValue, formStrings } from './fields.ts';
@@ -32,7 +32,7 @@ export function dropdownOptionsForField(
   frame: Frame,
 ): readonly DropdownOption[] | null {
   const zones = (prefix: string) =>
-    frame.azs.map(({ id }): DropdownOption => [prefix + id, zoneInSentence(frame, id)]);
+    frame.azs.map(({ id }): DropdownOption => [prefix + id, zoneNameIn(frame, id)]);
   const processes = () =>
     frame.processes
       .filter((row) => APPLIES_TO[kind]?.(row) ?? true)

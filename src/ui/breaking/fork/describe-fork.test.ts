@@ -89,8 +89,8 @@ describe('a card', () => {
   test('names the store that answered a read, and the capture that sent a copy', () => {
     const from = (sender: string) => ({ messages: [testMessage('any', `${sender}>x`, 9, 10)] });
     const txnRead = (keys: string) => `* 10 client-1 txn.read startTs=${ts(30)} keys=${keys} values=${keys}`;
-    expect(textOf(`* 10 ${READ}`, from('store-2'))).toMatch(/The answer is from store 2\.$/);
-    expect(textOf(txnRead('["a"]'), from('store-2'))).toContain('answer');
+    expect(textOf(`* 10 ${READ}`, from('store-2'))).toMatch(/The response is from store 2\.$/);
+    expect(textOf(txnRead('["a"]'), from('store-2'))).toContain('response');
     expect(textOf(`* 10 ${write(ts(30))}`, from('capture-a'))).toMatch(/Capture a sent it\.$/i);
     for (const text of [
       textOf(`* 10 ${READ}`),
@@ -165,7 +165,7 @@ describe('after the first violation comes the total', () => {
   const ROWS = { form: 'rows', claim: 'at-rest', differing: 3, rows: [], holds: false } as const;
 
   test('of wrong rows or of a wrong sum, or else a later violation of another kind', () => {
-    expect(later({ receipt: ROWS })).toBe('In all, by 2.000 s: 3 keys differ between the clusters.');
+    expect(later({ receipt: ROWS })).toBe('In total, by 2.000 s: 3 keys differ between the clusters.');
     const sum = (label: 'sum' | 'copiedSum') =>
       valueEqualityEvidence({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
     expect(later({ receipt: sum('copiedSum') })).toContain('add up to 90 downstream, not 100');
@@ -179,7 +179,7 @@ describe('after the first violation comes the total', () => {
 
   test('with the crashes between them', () => {
     const crashes = [500, 1500].map((time, i) => ({ at: ms(time), process: `store-${i + 1}` }));
-    expect(later({ receipt: ROWS, crashes })).toMatch(/^Then store 2 crashes\. In all/);
+    expect(later({ receipt: ROWS, crashes })).toMatch(/^Then store 2 crashes\. In total/);
   });
 });
 

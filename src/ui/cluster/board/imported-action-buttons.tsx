@@ -1,7 +1,7 @@
 import type { Action } from '../../../model/command.ts';
 import { acceptsActions } from '../../base/playable.ts';
 import { refTo, storeOfRef } from '../../base/refs.ts';
-import { zoneInSentence } from '../../base/zone-name.ts';
+import { zoneNameIn } from '../../base/zone-name.ts';
 import { applyClickedAction } from '../../state/apply-click.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
@@ -42,7 +42,7 @@ export function ImportedClusterActionButtons() {
   const verbs: readonly Verb[] = [
     [{ do: PROCESS_VERBS[health], process }, name],
     [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
-    [{ do: isZoneDown ? 'restartAz' : 'killAz', az: zone }, zoneInSentence(frame, zone)],
+    [{ do: isZoneDown ? 'restartAz' : 'killAz', az: zone }, zoneNameIn(frame, zone)],
   ];
   const hasEnded = !acceptsActions(frame);
   return (

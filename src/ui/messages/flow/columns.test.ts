@@ -65,11 +65,11 @@ test('repeats are counted, and a pause is a wait with its timer', () => {
 });
 
 test.each<[Partial<MessageFlowRole>, string]>([
-  [{ leads: [4], campaigns: [7] }, 'leads Region 4, candidate for 7'],
-  [{ isOwner: true, spans: ['Replicating', 'Replicating'] }, 'owner, runs 2 spans'],
-  [{ spans: ['Prepare'] }, 'prepares a span'],
-  [{ spans: ['Replicating', 'Commit'] }, 'takes over 2 spans'],
-  [{ health: 'paused', leads: [4] }, 'frozen'],
+  [{ leads: [4], campaigns: [7] }, 'leader of Region 4, candidate for 7'],
+  [{ isOwner: true, spans: ['Replicating', 'Replicating'] }, 'owner, replicating 2 spans'],
+  [{ spans: ['Prepare'] }, 'preparing a span'],
+  [{ spans: ['Replicating', 'Commit'] }, 'taking over 2 spans'],
+  [{ health: 'paused', leads: [4] }, 'paused'],
 ])('the role %j reads “%s”', (role, words) => {
   const none: MessageFlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
   expect(wordsOf([], null, [{ ...none, ...role, at: -1, timer: '' }])).toEqual([words, 'done']);

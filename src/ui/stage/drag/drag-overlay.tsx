@@ -8,7 +8,7 @@ import type { OfferedOneClickAction } from '../../offers/offer.ts';
 import { offeredCutLinkActions, oneClickActionsOfKind } from '../../offers/offers.ts';
 import { refTo, regionOfRef } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
-import { zoneInSentence } from '../../base/zone-name.ts';
+import { zoneNameIn } from '../../base/zone-name.ts';
 import type { StageLayout } from '../layout.ts';
 import type { DragState } from './drag-state.ts';
 import { zonesAtDragEnds, linkBetweenZones, zoneDragAction, storeRowRect } from './drag-state.ts';
@@ -124,7 +124,7 @@ function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
 
 function Zone({ grab, frame, layout }: Of<'zone'>) {
   const zone = layout.bands.find((band) => band.zone.id === grab.zone);
-  const name = zoneInSentence(frame, grab.zone);
+  const name = zoneNameIn(frame, grab.zone);
   const zoneAction = zoneDragAction(grab.pulled);
   const offers = useMemo(
     () => (zoneAction === null ? [] : oneClickActionsOfKind(frame, refTo.zone(grab.zone), zoneAction)),

@@ -7,15 +7,15 @@ const formatCounts = (counts: readonly number[], noun: string) =>
 /** English strings for the latency chart and its series. */
 
 export const latency = {
-  choose: 'Curves of the chart',
+  choose: 'Chart series',
   wholeRun: 'Show the whole run',
   variant: 'dashed: the variant',
   at: (words: string) => `at ${words}`,
 } as const;
 
 export const range = {
-  table: 'Figures of the range',
-  heads: 'Selected, and before',
+  table: 'Metrics for the range',
+  heads: 'Selected range vs. preceding range',
   selected: 'Selected',
   inView: 'In view',
   select: 'Select this range',
@@ -25,25 +25,25 @@ export const range = {
   clear: 'Clear the range',
   ahead: (interval: string) => `Go to the selected range, ${interval}`,
   rows: {
-    writes: 'Writes · a second',
+    writes: 'Writes · per second',
     unanswered: 'Failed · still waiting',
     aborted: 'Attempts aborted',
     latency: 'Median · p99',
-    reads: 'Reads a second',
-    cdc: 'CDC p99 · worst lag',
-    startLag: 'Lag while starting',
-    atRisk: 'At risk: median · worst',
-    viewAge: (cluster: string | null) => `${cluster ?? 'Views'}: middle · oldest`,
+    reads: 'Reads per second',
+    cdc: 'CDC p99 · peak lag',
+    startLag: 'Lag during startup',
+    atRisk: 'At risk: median · peak',
+    viewAge: (cluster: string | null) => `${cluster ?? 'Views'}: median · oldest`,
   },
   few: (writes: readonly number[], changes: readonly number[]) =>
     `The slowest of only ${[...formatCounts(writes, 'write'), ...formatCounts(changes, 'change')].join(', ')}`,
-  approximate: 'Approximate: so far back, writes are kept only in blocks of 1,024',
+  approximate: 'Approximate: older writes are aggregated in blocks of 1,024',
   reading: (name: string, value: string) => `${value} · ${name}`,
   otherRun: (name: string) => `${name}, in the other run`,
   slowest: 'slowest write',
   rowRate: (rows: string) => `${rows} rows/s over the last second`,
   lastSeconds: (seconds: 1 | 2) => `Over the last ${seconds === 1 ? 'second' : 'two seconds'}`,
-  perWrite: (size: string) => `${size} a write over 1 s`,
+  perWrite: (size: string) => `${size} per write over 1 s`,
   write: {
     answered: '',
     waiting: 'still waiting',
@@ -66,8 +66,8 @@ export const series = {
   'resolved-ts-lag': 'resolved ts lag',
   'checkpoint-lag': 'checkpoint lag',
   'data-at-risk': 'data at risk',
-  'cross-zone-bytes': 'cross-zone bytes',
-  'short-regions': 'Regions short of a replica',
+  'cross-zone-bytes': 'cross-AZ bytes',
+  'short-regions': 'under-replicated Regions',
   'write-qps': 'writes/s',
   'read-qps': 'reads/s',
 } satisfies Record<SeriesId, string>;
@@ -75,15 +75,15 @@ export const series = {
 export const seriesLong = {
   'write-p50': 'Write duration, median',
   'write-p99': 'Write duration, 99th percentile',
-  'oldest-waiting': 'The age of the oldest write that has had no answer yet',
+  'oldest-waiting': 'Age of the oldest write that is still waiting for a response',
   'pre-propose-p99': 'Time before a write is proposed: lock, timestamps, encoding; 99th percentile',
   'cdc-p50': 'Upstream write to downstream write, median',
   'cdc-p99': 'Upstream write to downstream write, 99th percentile',
   'resolved-ts-lag': 'Changefeed resolved ts lag',
   'checkpoint-lag': 'Changefeed checkpoint lag',
-  'data-at-risk': 'The age of the newest state that a recovery could reach',
-  'cross-zone-bytes': 'Bytes between zones for each write',
-  'short-regions': 'Regions with fewer voters on running stores than their placement rules ask for',
+  'data-at-risk': 'Age of the latest state that could be recovered',
+  'cross-zone-bytes': 'Cross-AZ bytes per write',
+  'short-regions': 'Regions with fewer voters on running stores than their placement rules require',
   'write-qps': 'Writes per second',
   'read-qps': 'Reads per second',
 } satisfies Record<SeriesId, string>;

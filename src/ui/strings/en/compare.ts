@@ -1,14 +1,14 @@
 /** English strings for comparing a run with a variant that gets the same client requests. */
 export const compare = {
   intro:
-    'This run and a variant that you choose get the same requests, unless their seeds differ. A difference counts only if it shows again when both are repeated.',
+    'Compare this run with a variant. Both receive the same requests unless their seeds differ. A difference is reported only if it reproduces when both runs are repeated.',
   sides: { a: 'this run', b: 'variant' },
-  what: 'What the variant does differently',
+  what: 'What changes in the variant',
   kinds: {
-    off: 'without a rule',
-    on: 'with a rule that is off',
-    generation: 'other generation of timestamps',
-    replication: 'replication between zones',
+    off: 'disable a safety rule',
+    on: 'enable a safety rule',
+    generation: 'other timestamp design',
+    replication: 'cross-AZ replication',
     seed: 'another seed',
     set: 'another setting',
   },
@@ -17,9 +17,9 @@ export const compare = {
   replication: {
     broadcast: (percent: number) =>
       percent === 0
-        ? 'one copy per zone: saves nothing here, no zone gets a write twice'
-        : `one copy per zone: about ${percent} % less between zones`,
-    leader: 'the leader serves every replica, as TiKV does',
+        ? 'one copy per zone: no savings here, since no zone receives a write twice'
+        : `one copy per zone: about ${percent}% less cross-AZ traffic`,
+    leader: 'the leader sends to every replica, as in TiKV',
   },
   example: {
     off: (rule: string) => `What breaks without ${rule}?`,
@@ -36,10 +36,10 @@ export const compare = {
     set: (value: string) => value,
     do: (value: string) => value,
   },
-  afterEnd: (until: string, end: string) => `${until} is after the run’s end, at ${end}.`,
+  afterEnd: (until: string, end: string) => `${until} is after the end of the run (${end}).`,
   until: 'Up to',
   nothing: 'Choose how the variant differs, or run an example:',
-  working: (percent: number) => `Running both: ${percent} %`,
+  working: (percent: number) => `Running both: ${percent}%`,
   violates: (ids: string) => `violates ${ids}`,
   firstAt: (at: string, words: string) => `first at ${at}: ${words}`,
 } as const;

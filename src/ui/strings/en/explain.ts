@@ -19,46 +19,46 @@ export const rules = {
   compareOne: 'What if?',
   actions: (id: string) => `More for ${id}`,
   intro:
-    'Safety rules of the protocols. Switch one off and the run is computed again without it. The checks that guard it should then find the damage.',
+    'The safety rules of the protocols. Disable one to rerun the scenario without it. Its checks should then report a violation.',
   on: 'on',
   off: 'off',
-  guards: 'guarded by',
+  guards: 'checked by',
   filter: 'Find a rule',
   none: 'No rule matches.',
   replication: {
-    name: 'Writes to other zones',
+    name: 'Cross-AZ replication',
     modes: {
-      leader: 'The leader sends them to every replica itself, as TiKV does.',
+      leader: 'The leader sends entries directly to every replica, as in TiKV.',
       broadcast: 'One copy per zone; the replica that receives it relays it.',
       ranges: 'One copy per zone, relayed only to replicas whose log matches.',
-      forward: 'One copy per zone, and neighbours catch up a replica that lags.',
-      pull: 'One copy per zone; the others there ask for theirs.',
+      forward: 'One copy per zone, and a lagging replica catches up from its own zone.',
+      pull: 'One copy per zone; the other replicas in the zone pull from it.',
     },
     saved: (percent: number) =>
       percent === 0
-        ? '0 % less between zones here: no zone would get a write twice.'
-        : `About ${percent} % less between zones here.`,
+        ? 'No savings here, since no zone receives a write twice.'
+        : `About ${percent}% less cross-AZ traffic here.`,
   },
 } as const;
 
 export const fidelity = {
-  title: 'What is modelled, simplified, left out',
+  title: 'What is modeled, simplified and left out',
   about: 'About Raftide',
-  is: 'Raftide is a deterministic simulator of TiKV and TiCDC: Raft groups across zones, timestamps, transactions, change capture and disaster recovery. Watch a protocol, break it, and send the run as a link.',
+  is: 'Raftide is a deterministic simulator of TiKV and TiCDC: Raft groups across availability zones, timestamps, transactions, change capture and disaster recovery. Watch a protocol, break it, and share the run as a link.',
   isNot:
-    'It is a model that runs in your browser, with none of the real systems’ code. Every time and size on the page is simulated from assumed costs, so compare runs with each other, and do not size a cluster by them.',
-  modelled: 'Modelled',
+    'It is a model that runs in your browser, with none of the real systems’ code. All times and sizes are simulated from assumed costs. Use them to compare runs, not to size a cluster.',
+  modelled: 'Modeled',
   simplified: 'Simplified',
   ignored: 'Left out',
-  open: 'What is modelled, and what is not',
+  open: 'What is and is not modeled',
 } as const;
 
 export const glossary = {
   title: 'Glossary',
-  intro: 'The terms that this page uses, with their sources.',
+  intro: 'Terms used on this page, with their sources.',
   search: 'Find a term',
   found: (count: number) => `${count} ${count === 1 ? 'term' : 'terms'}`,
-  none: 'No term has these words.',
+  none: 'No matching terms.',
   all: 'All terms',
   areas: {
     raft: 'Raft',
@@ -72,7 +72,7 @@ export const glossary = {
 } as const;
 
 export const help = {
-  title: 'The picture and the keys',
-  legend: 'How to read the picture',
-  letterKeys: 'Use letters, digits and signs as shortcuts',
+  title: 'Legend and keyboard shortcuts',
+  legend: 'How to read the diagram',
+  letterKeys: 'Enable single-key shortcuts',
 } as const;

@@ -9,45 +9,45 @@ const keys = 'Keys';
 const value = 'Value';
 const changefeed = 'Changefeed';
 const message = 'Message';
-const storageLabel = 'Folder';
+const storageLabel = 'Directory';
 const view = 'View';
 const reader = 'Reader';
 const txn = 'Transaction';
 const ioLabel = 'Affected writes';
 const ttlLabels = ['Time to live', 'forever'] as const;
-const readTargetLabels = ['Ask', 'the leader'] as const;
+const readTargetLabels = ['Send to', 'the leader'] as const;
 const startKey = ['From key', 'the start'] as const;
 const endKey = ['Up to key', 'the end'] as const;
 const rateLimitLabels = ['Rate limit (MiB per second)', 'unlimited'] as const;
 const checksum = ['Verify checksums', 'no'] as const;
 const stream = ['Streaming cluster', 'all'] as const;
-const scale = ['Value’s scale', 'this run’s'] as const;
+const scale = ['Value scale', 'same as this run'] as const;
 const link = { from: 'From', to: 'To', ways: 'Direction' };
 
 export const formEn: FormStrings = {
   kinds: {
     splitRegion: ['Split a Region', { region, key: ['At key', 'its middle'] }],
     mergeRegion: ['Merge Regions', { region, target: ['Into', 'the next Region'] }],
-    transferLeader: ['Move leader', { region, store: 'To' }],
+    transferLeader: ['Transfer leader', { region, store: 'To' }],
     addPeer: ['Add a replica', { region, store }],
     removePeer: ['Remove a replica', { region, store }],
     movePeer: ['Move a replica', { region, from: 'From', to: 'To' }],
-    removeOperator: ['Cancel PD’s operator', { region }],
+    removeOperator: ['Cancel a PD operator', { region }],
     labelStore: ['Change a store’s zone label', { store, zone: 'Zone' }],
     placeLeaders: ['Keep leaders in a zone, or out of it', { az: 'Zone', where: 'Leaders' }],
     pdScheduler: [
-      'Switch a PD scheduler',
+      'Enable or disable a PD scheduler',
       { name: 'Scheduler', state: 'State' },
       'evict-slow-store slow store balance rule merge checker',
     ],
     pdConfig: ['Change a PD setting', { name: 'Setting', value, scale }],
-    deleteStore: ['Take a store out of service', { store }, 'scale in'],
-    cancelDeleteStore: ['Keep a store in service', { store }],
+    deleteStore: ['Scale in a store', { store }, 'take out of service remove delete'],
+    cancelDeleteStore: ['Cancel a scale-in', { store }],
     addStore: [
       'Add a store',
       {
         az: zoneLabel,
-        addressOf: ['On the machine of', 'a new machine'],
+        addressOf: ['On the host of', 'a new host'],
         labels: ['Labels', 'none, or host=h7'],
         capacityGib: ['Disk size (GiB)', 'unlimited'],
       },
@@ -59,13 +59,17 @@ export const formEn: FormStrings = {
       { name: 'Setting', value, store: [store, 'all stores'], scale },
       'set config online',
     ],
-    rollingRestart: ['Restart every store', { downUs: ['Downtime of each', 'three Raft ticks'] }, 'upgrade'],
-    removeFailedStores: ['Give up failed stores', { stores: 'Store numbers' }, 'unsafe recovery'],
-    loseDisk: ['Lose a disk', { store }],
+    rollingRestart: [
+      'Rolling restart',
+      { downUs: ['Downtime per store', 'three Raft ticks'] },
+      'upgrade every store',
+    ],
+    removeFailedStores: ['Remove failed stores', { stores: 'Store IDs' }, 'unsafe recovery'],
+    loseDisk: ['Destroy a disk', { store }],
     kill: ['Kill a process', { process }, 'crash'],
     terminate: ['Stop a process gracefully', { process }, 'SIGTERM terminate shut down'],
     restart: ['Restart a process', { process }],
-    pause: ['Freeze a process', { process }, 'hang'],
+    pause: ['Freeze a process', { process }, 'hang pause'],
     resume: ['Resume a process', { process }],
     killAz: ['Power off a zone', { az: zoneLabel }, 'outage'],
     restartAz: ['Power on a zone', { az: zoneLabel }],
@@ -88,7 +92,7 @@ export const formEn: FormStrings = {
         from: startKey,
         to: endKey,
         limit: ['Limit', '100'],
-        reverse: ['Backwards', 'no'],
+        reverse: ['Reverse', 'no'],
         keyOnly: ['Keys only', 'no'],
       },
     ],
@@ -122,34 +126,34 @@ export const formEn: FormStrings = {
       },
     ],
     splitSpans: ['Split spans', { changefeed, by: ['Balance by', 'Regions'], key: ['At key', 'automatic'] }],
-    moveSpan: ['Move span', { changefeed, key: 'A key of the span', to: 'To' }, 'table'],
+    moveSpan: ['Move span', { changefeed, key: 'Any key in the span', to: 'To' }, 'table'],
     drainCapture: ['Drain a capture', { process: 'Capture' }],
     addCapture: ['Add capture', { az: zoneLabel }],
     resignOwner: ['Make the owner resign', {}],
-    resignPd: ['Make the leader of PD resign', {}],
-    fault: ['Begin a fault', {}],
+    resignPd: ['Make the PD leader resign', {}],
+    fault: ['Inject a fault', {}],
     heal: ['Heal a fault', { id: 'Fault' }, 'reconnect, speed up, repair'],
-    reroll: ['Try another future', { salt: 'Number of the future' }, 'random seed'],
+    reroll: ['Try another continuation', { salt: 'Continuation number' }, 'random seed'],
     expectRecovery: ['Require recovery', {}],
     dropMessage: ['Drop a message', { message }],
     delayMessage: ['Delay a message', { message, byUs: 'Delay' }],
-    duplicateMessage: ['Deliver a message twice', { message, byUs: ['Delay of the copy', '0'] }],
+    duplicateMessage: ['Deliver a message twice', { message, byUs: ['Delay of the duplicate', '0'] }],
     disaster: ['Lose upstream', {}, 'destroy'],
     recover: [
       'Recover the downstream',
       {
         way: 'Method',
         mode: ['Rollback order', 'each key once'],
-        tso: ['Flashback TSO', 'the newest syncpoint'],
-        storage: ['Redo log folder', 'the changefeed’s'],
+        tso: ['Flashback TSO', 'the latest syncpoint'],
+        storage: ['Redo log directory', 'the changefeed’s'],
         sink: ['Redo sink URI', 'the changefeed’s'],
       },
       'roll back, roll forward, flashback',
     ],
-    redoMeta: ['Read how far a redo log reaches', { storage: storageLabel }],
+    redoMeta: ['Read redo log metadata', { storage: storageLabel }],
     switchover: ['Switch over to the downstream', {}],
     backup: [
-      'Make a backup',
+      'Create a backup',
       {
         storage: storageLabel,
         startKey,
@@ -182,7 +186,7 @@ export const formEn: FormStrings = {
       'table column index',
     ],
     setReads: [
-      'Change how a reader reads',
+      'Change a reader’s read policy',
       {
         reader,
         replicaRead: ['Replicas', 'unchanged'],
@@ -191,9 +195,9 @@ export const formEn: FormStrings = {
       },
       'stale follower',
     ],
-    read: ['Read a record', { reader, key, store: ['Ask', 'by the read policy'] }],
+    read: ['Read a record', { reader, key, store: ['Send to', 'set by the read policy'] }],
     continueRun: ['Keep the run going', {}],
-    setLoad: ['Set the load', { times: 'Times the usual load' }, 'rate qps tps throughput traffic writes'],
+    setLoad: ['Set the load', { times: 'Load multiplier' }, 'rate qps tps throughput traffic writes'],
     hotRegion: [
       'Make a Region hot',
       { region, perSecond: 'Writes per second', forUs: 'Duration' },
@@ -217,10 +221,10 @@ export const formEn: FormStrings = {
     ],
     txnCommit: ['Commit a transaction', { txn }],
     txnRollback: ['Roll back a transaction', { txn }],
-    'partition-az': ['Cut off a zone', { az: zoneLabel }, 'network isolate'],
-    'cut-link': ['Cut a link', { ...link }],
+    'partition-az': ['Isolate a zone', { az: zoneLabel }, 'network partition cut off'],
+    'cut-link': ['Create a network partition', { ...link }, 'cut link'],
     'slow-link': ['Slow down a link', { ...link, addUs: 'Extra latency' }, 'network delay latency'],
-    'lossy-link': ['Lose messages on a link', { ...link, lossPpm: 'Messages lost' }, 'network packet loss'],
+    'lossy-link': ['Add packet loss on a link', { ...link, lossPpm: 'Loss rate' }, 'network packet loss'],
     'slow-disk': [
       'Slow down a disk',
       { process, addUs: 'Extra time per write', io: ioLabel },
@@ -233,14 +237,14 @@ export const formEn: FormStrings = {
       'drift time HLC',
     ],
     'stall-lane': ['Stall a store’s worker', { process: store, lane: 'Worker', region }],
-    'lying-disk': ['Make a disk lie about fsync', { process: store }],
+    'lying-disk': ['Make a disk ignore fsync', { process: store }],
     'target-error': [
-      'Make a target return errors',
+      'Make the downstream return errors',
       {
-        process: 'Target',
+        process: 'Downstream',
         error: 'Error',
         on: 'Affected writes',
-        percent: 'Share of writes (%)',
+        percent: 'Error rate (%)',
         aboveBytes: 'Only above (bytes)',
       },
       'sink',
@@ -264,7 +268,7 @@ export const formEn: FormStrings = {
     redo: 'roll forward',
     flashback: 'flashback',
     collapse: 'each key once',
-    reverse: 'newest transaction first',
+    reverse: 'latest transaction first',
     optimistic: 'optimistic',
     pessimistic: 'pessimistic',
     addColumn: 'add a column',
@@ -276,11 +280,10 @@ export const formEn: FormStrings = {
     renameTable: 'rename a table',
   },
   notes: {
-    'clock-skew': 'Timestamps take their physical part from PD’s clock, also under HLC.',
-    setLoad:
-      '0 stops the load. Above about 1,000 writes a second, the page plays more slowly than real time.',
+    'clock-skew': 'Timestamps take their physical part from PD’s clock, even with HLC.',
+    setLoad: '0 stops the load. Above about 1,000 writes per second, playback is slower than real time.',
     hotRegion: 'A client sends extra writes to a few keys of the Region.',
-    storeConfig: 'The change outlives a restart. A store that is not running misses it.',
+    storeConfig: 'The change persists across restarts. Stores that are down do not receive it.',
     'storeConfig cdc.incremental-scan-concurrency':
       'As in TiKV, scans that are already waiting keep the old limit. Only later subscriptions get the new one.',
   },
@@ -295,7 +298,7 @@ export const formEn: FormStrings = {
   healNow: 'Heal now',
   search: 'Search actions and faults',
   byDefault: (words) => `default: ${words}`,
-  noChoice: 'None at this moment',
+  noChoice: 'None available',
   expected: {
     range: (min, max) => `Enter a value from ${min} to ${max}.`,
     whole: (min, max) => `Enter a whole number from ${min} to ${max}.`,
@@ -303,6 +306,6 @@ export const formEn: FormStrings = {
     text: (most) => `Enter 1 to ${most} characters.`,
     like: (example) => `Enter a value such as ${example}.`,
     seconds: 'Enter a whole number of seconds, 1 or more.',
-    choice: 'There is nothing to choose at this moment of the run.',
+    choice: 'There is nothing to choose at this point in the run.',
   },
 };

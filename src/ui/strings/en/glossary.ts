@@ -2,7 +2,7 @@ import type { TermId } from '../terms.ts';
 
 /** The English definition of each glossary term. */
 export const meanings: Readonly<Record<TermId, string>> = {
-  raft: 'A consensus protocol. The replicas of a group elect a leader, which copies its log to the others, so that all apply the same writes in the same order. The group works while a majority does.',
+  raft: 'A consensus protocol. The replicas of a group elect a leader, which replicates its log to the others, so that all apply the same writes in the same order. The group is available as long as a majority of its replicas are.',
   tikv: 'A distributed key-value store. It divides its keys into Regions, and replicates each Region with Raft.',
   tidb: 'A distributed SQL database. It keeps its rows in TiKV, and is the client that runs transactions there.',
   ticdc:
@@ -15,14 +15,14 @@ export const meanings: Readonly<Record<TermId, string>> = {
   candidate:
     'A peer that has incremented its term and is asking the others for votes. It becomes leader if a majority votes for it, or follower if it finds a leader of the same or a newer term.',
   learner:
-    'A peer that receives the log but does not count towards a majority. A new replica starts as a learner, so that it does not slow down commits while it catches up.',
-  voter: 'A peer that counts towards the majority, both for commits and in elections.',
+    'A peer that receives the log but does not count toward a majority. A new replica starts as a learner, so that it does not slow down commits while it catches up.',
+  voter: 'A peer that counts toward the majority, both for commits and in elections.',
   role: 'A peer’s current Raft state: leader, follower, candidate, pre-candidate or learner.',
-  term: 'Raft’s logical clock: a number that increases with each election. A message from an older term is ignored or answered with the newer term, which tells an old leader that it has been replaced.',
+  term: 'Raft’s logical clock: a number that increases with each election. A message from an older term is ignored or rejected with the newer term, which tells an old leader that it has been replaced.',
   election:
     'How a Raft group chooses a leader. A peer increments its term, votes for itself and asks the others for their votes. With a majority, it becomes leader.',
   'election-timeout':
-    'How long a follower waits without hearing from a leader before it starts an election. It is drawn at random from [10, 20) ticks, so that two peers rarely start at once.',
+    'How long a follower waits without hearing from a leader before it starts an election. It is drawn at random from [10, 20) ticks, so that two peers rarely start at the same time.',
   vote: 'A peer votes at most once per term, and only for a candidate whose log is at least as up to date as its own. It writes the vote to disk before it responds.',
   'pre-vote':
     'A trial round before an election. A peer increments its term only if a majority would vote for it, so a peer that rejoins after a network partition does not disrupt a healthy leader.',
@@ -39,7 +39,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   match:
     'The index of the last entry that the leader knows a follower has on disk. The commit index is the median of the voters’ match indexes.',
   snapshot:
-    'A full copy of a Region, sent to a peer when the leader no longer has the log entries that the peer needs. It replaces the peer’s data. For a read, scan or backfill: the data as of one moment, unaffected by later writes.',
+    'A full copy of a Region, sent to a peer when the leader no longer has the log entries that the peer needs. It replaces the peer’s data. For a read, scan or backfill: the data as of one point in time, unaffected by later writes.',
   heartbeat:
     'A periodic message in which a leader tells its followers that it is alive, along with the commit index. Regions also report to PD by heartbeat, as do stores and captures to their coordinators.',
   'joint-consensus':
@@ -56,16 +56,16 @@ export const meanings: Readonly<Record<TermId, string>> = {
     'A TiKV server. It holds replicas of many Regions, at most one of each, with their Raft logs and data.',
   region:
     'A contiguous range of keys, replicated by its own Raft group. Regions split and merge as data size and load change.',
-  peer: 'One replica of a Region, on one store. Each peer has its own id, so a replica that is removed and added again is a new peer.',
+  peer: 'One replica of a Region, on one store. Each peer has its own ID, so a replica that is removed and added again is a new peer.',
   epoch:
     'A Region’s two version numbers: confVer increases when its peers change, and version when its key range changes. A request with a stale epoch is rejected, and the client learns the new range. For a materialized view: the interval between two barriers.',
   split:
     'A Raft log entry divides a Region in two at a given key. Both new Regions stay on the same stores, and their epoch version increases.',
   merge:
-    'A source Region is merged into an adjacent target Region. The source stops accepting writes (prepare). On each store, the target waits for the source’s peer to catch up, then takes over its range (commit). A merge can also be cancelled (rollback).',
+    'A source Region is merged into an adjacent target Region. The source stops accepting writes (prepare). On each store, the target waits for the source’s peer to catch up, then absorbs its range (commit). A merge can also be canceled (rollback).',
   'prepare-merge':
-    'The admin log entries of a merge. PrepareMerge stops writes to the source Region, CommitMerge makes the target take it over, and RollbackMerge returns the source to service.',
-  az: 'An availability zone (AZ) or a data centre: a group of stores that can fail together. PD spreads the replicas of each Region across zones. Traffic between zones is slower and costs money.',
+    'The admin log entries of a merge. PrepareMerge stops writes to the source Region, CommitMerge makes the target absorb it, and RollbackMerge returns the source to service.',
+  az: 'An availability zone (AZ) or a data center: a group of stores that can fail together. PD spreads the replicas of each Region across zones. Cross-AZ traffic is slower and costs money.',
   pd: 'Placement Driver. It tracks all stores and Regions, schedules replicas and leaders, and allocates timestamps.',
   operator:
     'A scheduling task that PD runs on one Region, in steps such as add a learner, promote it, transfer the leader, remove a peer, split or merge. Also the person who runs a cluster.',
@@ -78,16 +78,16 @@ export const meanings: Readonly<Record<TermId, string>> = {
   ts: 'A 64-bit number: milliseconds in the upper 46 bits, and a counter in the lower 18. Shown here as milliseconds · counter.',
   tso: 'Timestamp oracle. The PD leader allocates timestamps that increase across the whole cluster, at most 262,144 per millisecond.',
   'tso-window':
-    'The upper bound on the timestamps that PD may allocate. PD saves it in etcd before using it, and a new leader starts above it, so that timestamps never go back.',
+    'The upper bound on the timestamps that PD may allocate. PD saves it in etcd before using it, and a new leader starts above it, so that timestamps never move backward.',
   'causal-ts':
-    'The timestamp of a RawKV write. Of two writes to a key, the later one has the larger timestamp, even if the leader changed in between. Otherwise a downstream cluster would keep the older value.',
+    'The timestamp of a RawKV write. A later write to a key always has a larger timestamp, even if the leader changed in between. Otherwise a downstream cluster would keep the older value.',
   'causal-provider':
     'The component of a store that assigns timestamps to RawKV writes, from batches that it prefetches from PD.',
   flush:
     'A new leader discards its cached timestamps and fetches new ones before it accepts writes, because a cached one may be older than a write that the previous leader acknowledged. For a sink or a log: writing out buffered data. In streaming SQL, FLUSH forces a checkpoint.',
-  hlc: 'Hybrid logical clock: physical milliseconds plus a counter. In the first design each store had its own, advanced by the timestamps in Raft entries.',
+  hlc: 'Hybrid logical clock: physical milliseconds plus a counter. In the original design, each store had its own, advanced by the timestamps in Raft entries.',
   'region-max-ts':
-    'The largest timestamp among the applied writes of a Region, kept on each store in the first design. A new leader advances its clock past it.',
+    'The largest timestamp among the applied writes of a Region, kept on each store in the original design. A new leader advances its clock past it.',
   'safe-point':
     'Garbage collection may remove versions that were overwritten or deleted before this timestamp. A changefeed keeps it below its checkpoint, so that it can reread changes that it has not yet delivered.',
   rawkv:
@@ -109,18 +109,18 @@ export const meanings: Readonly<Record<TermId, string>> = {
     'A lock that a statement takes before the commit. It blocks other writers, but not reads or the resolved ts, and is usually kept only in the leader’s memory.',
   'for-update-ts':
     'The timestamp at which a pessimistic transaction locks and reads a key. If the key has a newer version, the statement is retried with a new timestamp.',
-  ttl: 'Time to live: how long a value lasts. Expiry is judged by the clock of the store that serves the request.',
+  ttl: 'Time to live: how long a value lasts. Expiry is determined by the clock of the store that serves the request.',
   cdc: 'Change data capture: a stream of every change applied to a key range, with resolved timestamps that say how far the stream is complete.',
   endpoint:
     'The worker in a store that serves CDC subscriptions. It processes all events in order, from a single queue.',
   'observe-id':
-    'Identifies one period during which a store observes a Region’s changes. Events that carry an older id are dropped.',
+    'Identifies one period during which a store observes a Region’s changes. Events that carry an older ID are dropped.',
   'incremental-scan':
     'The first step of a subscription: reading everything in the Region that is newer than the subscription’s start. New changes are sent during the scan, but no resolved ts is sent until it finishes.',
   initialized:
     'The event that marks the end of the incremental scan. Only after it can a resolved ts be sent.',
   'resolved-ts':
-    'A guarantee that every change up to this timestamp has been sent: no new one will follow. A store publishes it only after a quorum has confirmed that it is still the leader.',
+    'A watermark: every change up to this timestamp has been sent, and no earlier change can follow. A leader publishes it only after a quorum has confirmed its leadership.',
   'check-leader':
     'A request that asks the other stores to confirm the leader of each Region. No resolved ts is published without a quorum of confirmations.',
   'safe-ts':
@@ -130,34 +130,35 @@ export const meanings: Readonly<Record<TermId, string>> = {
   'follower-read':
     'A read of the latest data from a follower. The follower asks the leader for its commit index, and responds once it has applied the log up to that index.',
   capture:
-    'A server that subscribes to changes, sorts them and writes them to the downstream cluster. It registers in etcd with a lease. If the lease expires, it rejoins with a new id.',
+    'A TiCDC process. It subscribes to changes, sorts them and writes them downstream. It registers in etcd with a lease. If the lease expires, it rejoins with a new ID.',
   owner:
     'The capture that is elected to manage the changefeeds. It assigns spans to captures and advances checkpoints.',
   changefeed:
-    'A replication task. It defines which keys to replicate, from which timestamp, and to which target.',
+    'A replication task. It defines which keys to replicate, from which timestamp, and to which downstream system.',
   span: 'A key range of a changefeed, replicated by one capture at a time.',
   'replication-set':
-    'The owner’s record of a span: its state (Absent, Prepare, Commit, Replicating or Removing), and which capture is its primary. Two-phase scheduling ensures that two captures never write the span at once.',
+    'The owner’s record of a span: its state (Absent, Prepare, Commit, Replicating or Removing), and which capture is its primary. Two-phase scheduling ensures that two captures never write the span concurrently.',
   mounter:
     'The component of a capture that decodes a row’s bytes into columns, using the table’s schema as of just before the row’s commit ts.',
   'schema-change':
-    'A statement (DDL) that changes a table’s definition, such as ADD COLUMN or TRUNCATE. Upstream commits it as a row of the DDL job table. The target must receive it in the same order relative to the table’s rows.',
+    'A statement (DDL) that changes a table’s definition, such as ADD COLUMN or TRUNCATE. The upstream commits it as a row in the DDL job table. The downstream must receive it in the same order relative to the table’s rows.',
   puller:
     'The component of a capture that subscribes to the Regions of a span, and resubscribes when they split, merge or move.',
   frontier:
     'The minimum resolved ts over all keys of a span. It cannot advance while any part of the span has no subscription.',
   watermark:
     'A timestamp up to which a stream is complete. A sorter’s watermark is the lowest resolved ts of its Regions.',
-  sorter: 'Sorts changes by timestamp, and outputs those at or below the resolved ts.',
-  sink: 'Writes changes to the downstream cluster in batches, keeping the changes to each key in order.',
+  sorter:
+    'The component of a capture that sorts changes by timestamp and outputs those at or below the resolved ts.',
+  sink: 'The component of a capture that writes changes downstream in batches, keeping the changes to each key in order.',
   checkpoint:
-    'Every change up to this timestamp has been written to the downstream cluster. It never goes back and never passes the resolved ts. For materialized views: their committed state at a barrier.',
+    'Every change up to this timestamp has been written downstream. It never moves backward and never passes the resolved ts. For materialized views: their committed state at a barrier.',
   'checkpoint-lag':
     'How far a checkpoint or a resolved ts is behind: PD’s current time minus the timestamp’s physical time.',
-  rpo: 'Recovery point objective: how much recent data would be missing if the upstream cluster were lost now. It equals the checkpoint lag.',
+  rpo: 'Recovery point objective: how much recent data would be lost if the upstream cluster failed now. With a changefeed alone, it is the checkpoint lag. If recovery rolls back to a syncpoint, it is the age of the latest syncpoint. If recovery applies a redo log, it is the age of the redo log’s resolved ts.',
   rto: 'Recovery time objective. Here: the time from a disaster until a client commits a transaction in the downstream cluster.',
   syncpoint:
-    'A pair of timestamps, one upstream and one downstream, at which the two clusters hold the same data. A changefeed writes these pairs downstream, where they form the TSO map.',
+    'A pair of timestamps, one upstream and one downstream, at which the two clusters contain the same data. A changefeed writes these pairs downstream, where they form the TSO map.',
   'redo-log':
     'A changefeed’s changes, written to an object store before they go downstream. After a disaster, applying it rolls the downstream cluster forward to a consistent state.',
   undo: 'A recovery method that rolls the downstream cluster back to its last syncpoint, by writing the inverse of its changes since then. It was proposed for TiCDC and never built.',
@@ -175,14 +176,14 @@ export const meanings: Readonly<Record<TermId, string>> = {
   fingerprint:
     'A hash of every event in a run. The same run has the same fingerprint in Node and in every browser.',
   keyframe:
-    'A copy of the whole simulated state. To go back in time, Raftide restores the latest keyframe before that moment and replays from there, comparing every record.',
+    'A copy of the whole simulated state. To go back in time, Raftide restores the latest keyframe before that time and replays from there, comparing every record.',
   flashback:
     'A recovery method that returns the downstream cluster to a syncpoint inside its stores. Every Region stops serving, and writes its old values as new versions. GC must not have passed that syncpoint.',
   switchover:
     'A planned move of the application to the downstream cluster. Writes stop until the changefeed has delivered them all, so nothing is lost.',
   deadlock:
-    'Transactions that wait for each other’s locks in a cycle, so that none can go on. A detector finds the cycle, and fails the request that closes it.',
-  tide: 'Raftide’s picture of each Region’s resolved ts, drawn as a water level over the keys. Lower means older. A write is hollow until the level passes it.',
+    'Transactions that wait for each other’s locks in a cycle, so that none can proceed. A detector finds the cycle, and fails the request that closes it.',
+  tide: 'The part of the cluster diagram that shows each Region’s resolved ts as a water level. A lower level means an older resolved ts. A write is drawn hollow until the resolved ts passes it.',
   p99: 'The 99th percentile: the value that 99 of 100 measurements do not exceed. It shows the slow requests that a median hides.',
   'materialized-view':
     'The stored result of a query, which a streaming database updates incrementally with each change.',

@@ -10,30 +10,32 @@ export const hunt = {
   huntDrawn: 'Hunt for a failure in random scenarios',
   shrinkThis: 'Shrink this failure',
   stop: 'Stop',
-  huntOn: 'Hunt on',
-  watchKnown: 'Watch its story fail',
-  known: 'The rule’s own story, which the hunt leaves out, is known to fail.',
+  huntOn: 'Keep hunting',
+  watchKnown: 'Watch its scenario fail',
+  known: 'The built-in scenario for this rule is known to fail, so the hunt skips it.',
   watch: 'Watch it fail',
   sentence: {
     hunting: marked`Trying random faults [[|until a run fails]].`,
     huntingDrawn: marked`Trying random clusters, loads and faults [[|until a run fails]].`,
-    huntingWithout: marked`The rule is off. Trying one run after another [[|until a run fails]].`,
-    nothing: (count: number) => marked`Nothing found in ${formatRunCount(count)}. [[|That proves nothing.]]`,
-    stoppedAtOnce: 'Stopped before a run had finished.',
-    stoppedAgain: 'Stopped before another run had finished.',
-    nothingMore: (count: number) => `No further failure in ${formatRunCount(count)}.`,
+    huntingWithout: marked`The rule is disabled. Trying random runs [[|until a run fails]].`,
+    nothing: (count: number) =>
+      marked`Nothing found in ${formatRunCount(count)}. [[|That does not prove it is safe.]]`,
+    stoppedAtOnce: 'Stopped before any run finished.',
+    stoppedAgain: 'Stopped before the next run finished.',
+    nothingMore: (count: number) => `No more failures in ${formatRunCount(count)}.`,
     shrinking: (run: number, steps: number) =>
-      marked`Run ${run} fails after ${countWithNoun(steps, 'step')}. [[|How few will do?]]`,
-    failsUnchanged: marked`The scenario fails as it is. [[|How few steps will do?]]`,
+      marked`Run ${run} fails after ${countWithNoun(steps, 'step')}. [[|Shrinking it to the fewest steps.]]`,
+    failsUnchanged: marked`The scenario already fails. [[|Shrinking it to the fewest steps.]]`,
     enough: (steps: number): string =>
       steps === 0
         ? 'The load alone is enough.'
         : `${countWithNoun(steps, 'step').replace(/^./, (first) => first.toUpperCase())} ${steps === 1 ? 'is' : 'are'} enough.`,
-    inevitable: (moment: string, all: number) => marked`[[|From ${moment} on, all ${all} futures fail.]]`,
-    always: (all: number) => marked`[[|All ${all} futures fail from the start.]]`,
-    chance: marked`[[|Some futures escape until the last moment.]]`,
+    inevitable: (moment: string, all: number) =>
+      marked`[[|From ${moment} on, all ${all} continuations fail.]]`,
+    always: (all: number) => marked`[[|All ${all} continuations fail from the start.]]`,
+    chance: marked`[[|The failure stays avoidable until the last moment.]]`,
     both: (first: string, second: string) => `${first} ${second}`,
-    broken: (why: string) => `The hunt could not go on: ${why}`,
+    broken: (why: string) => `The hunt could not continue: ${why}`,
   },
   dots: {
     name: 'Hunt',
@@ -41,16 +43,16 @@ export const hunt = {
       `${failed} of ${formatRunCount(all)} ${failed === 1 ? 'fails' : 'fail'}`,
     run: (run: number, base: string, outcome: string) => `Run ${run}, based on ${base}: ${outcome}`,
     outcomes: {
-      clean: 'clean',
+      clean: 'passes',
       failed: 'fails',
-      unrelated: 'fails with the rule on, too',
-      'not-at-rest': 'did not come to rest',
+      unrelated: 'also fails with the rule enabled',
+      'not-at-rest': 'did not quiesce',
     },
-    spent: (percent: number) => `${percent} % of the budget spent`,
-    unchanged: 'The scenario fails as it is. “Hunt on” searches for other failures.',
+    spent: (percent: number) => `${percent}% of the budget used`,
+    unchanged: 'The scenario already fails. “Keep hunting” searches for other failures.',
     hint: 'Each dot is a run. Click one to watch it.',
     unrelated: (run: number, check: string) =>
-      `Run ${run} breaks ${check} with the rule on, too: a known hole, or a bug in Raftide.`,
+      `Run ${run} violates ${check} even with the rule enabled. This is a known flaw or a bug in Raftide.`,
   },
   shrink: {
     name: 'Shrink',
@@ -63,45 +65,46 @@ export const hunt = {
     tried: (kinds: number) => `Tried so far: ${countWithNoun(kinds, 'kind')} of fault or action.`,
   },
   damage: {
-    name: 'Damage',
+    name: 'Impact',
     waiting: 'none yet',
     at: (moment: string) => `first at ${moment}`,
     above: (lag: string, seconds: number) => `${lag} above ${seconds} s`,
-    noticed: 'A client or target could notice.',
-    unnoticed: 'No client or target noticed: only an internal invariant broke.',
-    noRuleOff: 'No rule was switched off: this is a known flaw of the real system, or a bug in Raftide.',
-    control: 'With the rule on, the same steps do no harm.',
+    noticed: 'The failure is visible to a client or the downstream.',
+    unnoticed: 'Only an internal invariant was violated. Clients and the downstream were not affected.',
+    noRuleOff: 'No rule was disabled, so this is a known flaw of the real system, or a bug in Raftide.',
+    control: 'With the rule enabled, the same steps do not fail.',
   },
   harm: {
-    name: 'Can it do harm?',
+    name: 'Can it affect clients?',
     hunting: (count: number) =>
-      `Looking for a run in which a client or target could notice: ${formatRunCount(count)} so far.`,
-    stopped: (count: number) => `The hunt for the harm was stopped after ${formatRunCount(count)}.`,
+      `Looking for an anomaly that is visible to a client or the downstream: ${formatRunCount(count)} so far.`,
+    stopped: (count: number) =>
+      `The hunt for a client-visible anomaly was stopped after ${formatRunCount(count)}.`,
     none: (count: number) =>
-      `No harm that a client or target could notice was found in ${formatRunCount(count)}. That proves nothing.`,
+      `No client-visible anomaly was found in ${formatRunCount(count)}. That does not prove there is none.`,
     found: (steps: number, moment: string) =>
-      `Yes. In another run, with ${countWithNoun(steps, 'step')}, a client or target could notice at ${moment}.`,
-    watch: 'Watch the harm',
+      `Yes. In another run, with ${countWithNoun(steps, 'step')}, an anomaly is visible to a client or the downstream at ${moment}.`,
+    watch: 'Watch the anomaly',
   },
   futures: {
     name: 'When did it become inevitable?',
     note: (count: number) =>
-      `From each moment, ${count} futures run with other random draws. They are evidence, not proof.`,
-    healed: 'Each keeps the repairs, and must recover.',
-    waiting: 'Once a run has failed and is shrunk, its futures grow here.',
-    afterHarm: 'The futures grow here once the hunt for the harm has ended.',
-    stopped: 'The hunt was stopped before it came to the futures.',
+      `From each point, the run is continued ${count} times with different random seeds. This is evidence, not proof.`,
+    healed: 'Each continuation keeps the repairs and must recover.',
+    waiting: 'Continuations appear here after a failing run has been shrunk.',
+    afterHarm: 'Continuations appear here after the hunt for a client-visible anomaly ends.',
+    stopped: 'The hunt was stopped before any continuations were run.',
     later: 'Later steps',
     laters: { dropped: 'dropped', kept: 'kept' },
     justBefore: (moment: string) => `just before ${moment}`,
     open: (when: string, failed: number, all: number) =>
-      `From ${when}, ${failed} of ${all} futures fail. Watch one${failed < all ? ' that escapes' : ''}.`,
+      `From ${when}, ${failed} of ${all} continuations fail. Watch one${failed < all ? ' that passes' : ''}.`,
     seconds: (figure: string) => `${figure} s`,
   },
   marks: {
     name: 'How far did the hunt get?',
     note: (judged: number, all: number, reached: number, marks: number) =>
-      `${judged} of ${formatRunCount(all)} judged to the end, ${reached} of ${marks} coverage points reached.`,
+      `${judged} of ${formatRunCount(all)} fully checked, ${reached} of ${marks} coverage points reached.`,
     hint: 'A coverage point is a rare case or a limit in the code. Its square is filled once a run has reached it.',
     mark: (id: string, count: number) =>
       `${id}: ${count === 0 ? 'not reached' : `reached in ${formatRunCount(count)}`}`,
@@ -118,7 +121,7 @@ export const hunt = {
   },
   goal: {
     name: 'Look for',
-    violation: 'a violated check',
+    violation: 'an invariant violation',
     lags: { write: 'write latency', 'resolved-ts': 'resolved ts lag', checkpoint: 'checkpoint lag' },
     above: 'above',
   },

@@ -18,7 +18,7 @@ export const imported = {
   list,
 
   away: (who: string, many: number, isDown: boolean) =>
-    `${sentenceCase(who)} ${isOrAre(many)} ${isDown ? 'down' : 'not answering'}`,
+    `${sentenceCase(who)} ${isOrAre(many)} ${isDown ? 'down' : 'not responding'}`,
   standStill: (cause: string | null, stopped: number, all: number, lost: number) =>
     prefixWithCause(
       cause,
@@ -30,13 +30,13 @@ export const imported = {
     prefixWithCause(
       cause,
       ', but ',
-      `every Region works again. Up to ${formatCount(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${secondsWithTenths(us)} of the run.`,
+      `every Region is available again. Up to ${formatCount(peak)} ${peak === 1 ? 'was' : 'were'} unavailable, for ${secondsWithTenths(us)} of the run.`,
     ),
 
   emptying: (who: string, many: number, percent: number, replicas: number) =>
-    marked`[[|${sentenceCase(who)} ${isOrAre(many)} leaving]]: PD has ${percent === 0 ? `${countWithNoun(replicas, 'replica')} to move` : `moved over ${percent} % of ${countWithNoun(replicas, 'replica')}`}.`,
+    marked`[[|${sentenceCase(who)} ${isOrAre(many)} being removed]]: PD has ${percent === 0 ? `${countWithNoun(replicas, 'replica')} to move` : `moved over ${percent}% of ${countWithNoun(replicas, 'replica')}`}.`,
   emptied: (who: string, many: number, replicas: number, us: number) =>
-    marked`[[|${sentenceCase(who)} ${isOrAre(many)} empty]] at ${secondsWithTenths(us)} of the run, which is not your clock: PD moved ${countWithNoun(replicas, 'replica')}.`,
+    marked`[[|${sentenceCase(who)} ${isOrAre(many)} empty]] at ${secondsWithTenths(us)} of run time, which is compressed: PD moved ${countWithNoun(replicas, 'replica')}.`,
   notEmptied: (who: string, left: number, all: number) =>
     marked`The run ends with [[|${formatCount(left)} of ${countWithNoun(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
   stalledEmptying: (who: string, left: number) =>
@@ -45,32 +45,32 @@ export const imported = {
 
   clock: (speedup: number) =>
     speedup === 1
-      ? 'The run’s clock is your clock.'
-      : `One second here is ${formatLongDuration(speedup * 1_000_000)} on your clock.`,
+      ? 'Times here match those in your cluster.'
+      : `One second here is ${formatLongDuration(speedup * 1_000_000)} in your cluster.`,
   moving: (percent: number, replicas: number, onlyRemoves: boolean) => {
-    if (replicas === 0) return 'The plan moves no replica.';
+    if (replicas === 0) return 'The plan does not move any replicas.';
     return percent === 0
       ? `PD has ${countWithNoun(replicas, 'replica')} to ${onlyRemoves ? 'remove' : 'move'}.`
-      : marked`PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent} %]] of the plan’s ${countWithNoun(replicas, 'replica')}.`;
+      : marked`PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent}%]] of the plan’s ${countWithNoun(replicas, 'replica')}.`;
   },
   restarting: (done: number, stores: number) =>
-    marked`The stores restart in turn: [[|${done} of ${stores}]] ${isOrAre(done)} back.`,
+    marked`Rolling restart in progress: [[|${done} of ${stores}]] ${isOrAre(done)} back.`,
   kept: (who: string, many: number) =>
-    marked`[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], against the plan.`,
+    marked`[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], contrary to the plan.`,
   done: (us: number, work: readonly string[], isAsPlanned: boolean) =>
-    `${isAsPlanned ? marked`[[|Done after ${formatLongDuration(us)}]]` : `PD stopped after ${formatLongDuration(us)}`} on your clock: ${list(work)}.`,
+    `${isAsPlanned ? marked`[[|Done after ${formatLongDuration(us)}]]` : `PD stopped after ${formatLongDuration(us)}`} in your cluster: ${list(work)}.`,
   restarted: (stores: number) => `restarted ${countWithNoun(stores, 'store')}`,
   dropped: (replicas: number) => `removed ${countWithNoun(replicas, 'replica')}`,
   moved: (replicas: number, bytes: number, across: number) => {
     const crossZoneAmount = across === bytes ? 'all' : formatMib(across / BYTES_PER_MIB);
-    return `moved ${countWithNoun(replicas, 'replica')} (${formatMib(bytes / BYTES_PER_MIB)}), ${across === 0 ? 'none' : crossZoneAmount} of them between zones`;
+    return `moved ${countWithNoun(replicas, 'replica')} (${formatMib(bytes / BYTES_PER_MIB)}), ${across === 0 ? 'none' : crossZoneAmount} of it across zones`;
   },
   nothingDone: 'PD found nothing to move.',
-  planHad: (planned: number) => `The plan had ${formatCount(planned)}.`,
+  planHad: (planned: number) => `The plan estimated ${formatCount(planned)}.`,
   noneStopped: 'No Region was unavailable.',
   stalled: (done: number, planned: number, isRestart: boolean) =>
     marked`[[|Stalled]] after ${formatProgress(done, planned, isRestart)}.`,
   waits: 'PD is waiting.',
   unfinished: (us: number, done: number, planned: number, isRestart: boolean) =>
-    marked`[[|Not done]] when the run ends, after ${formatLongDuration(us)} on your clock and ${formatProgress(done, planned, isRestart)}.`,
+    marked`[[|Not done]] when the run ends, after ${formatLongDuration(us)} in your cluster and ${formatProgress(done, planned, isRestart)}.`,
 } as const;

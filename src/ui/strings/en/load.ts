@@ -3,12 +3,12 @@ import { marked } from '../marked.ts';
 
 /** A level backlog gets no words, because it may mean that the sink keeps pace or that nothing moves at all. */
 const TRENDS = {
-  gaining: [', and the sink is gaining', ', shrinking'],
-  losing: [', and the sink is losing ground', ', growing'],
+  gaining: [' and shrinking', ', shrinking'],
+  losing: [' and growing', ', growing'],
   level: ['', ''],
 } as const;
 
-const percent = (share: number) => `${Math.round(100 * share)} %`;
+const percent = (share: number) => `${Math.round(100 * share)}%`;
 
 /** English strings for the clients' load, and for the backlog of a changefeed. */
 
@@ -16,40 +16,42 @@ export const load = {
   title: 'Load',
   factor: (times: number) => (times === 0 ? 'none' : `× ${times}`),
   reached: (perSecond: number) =>
-    `${formatCount(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} a second`,
+    `${formatCount(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} per second`,
   name: (factor: string, reached: string) => `Load: ${factor}, ${reached}`,
   set: (times: number) => (times === 0 ? 'Stop the load' : `Set the load to × ${times}`),
-  isSet: 'that is the present load',
-  tooMuch: (perSecond: number) => `the page plays up to about ${formatCount(perSecond)} writes a second`,
+  isSet: 'that is the current load',
+  tooMuch: (perSecond: number) =>
+    `the page can simulate up to about ${formatCount(perSecond)} writes per second`,
   missing: (factors: readonly string[], why: string) => `No ${factors.join(' or ')}: ${why}.`,
   did: (times: number) =>
     times === 0 ? 'stopped the load' : marked`set the load to [[process:client-1|× ${times}]]`,
   resumed: (times: number) =>
     marked`resumed [[process:client-1|the load]]${times === 1 ? '' : ` at × ${times}`}`,
-  went: (from: number, to: number) => `Writes went from ${formatCount(from)} to ${formatCount(to)} a second.`,
-  sameLatency: 'They take as long as before.',
+  went: (from: number, to: number) =>
+    `Writes went from ${formatCount(from)} to ${formatCount(to)} per second.`,
+  sameLatency: 'Latency is unchanged.',
   conflicts: (share: number, before: number) =>
-    `Conflicts abort ${percent(share)} of the attempts, not ${percent(before)}.`,
-  tideGoesOn: 'The resolved ts goes on without them.',
-  trySlowing: (target: string) => `Try slowing ${target}.`,
+    `Conflicts abort ${percent(share)} of attempts, compared with ${percent(before)} before.`,
+  tideGoesOn: 'The resolved ts keeps advancing without writes.',
+  trySlowing: (target: string) => `Try slowing down ${target}.`,
 } as const;
 
 export const backlog = {
   waits: (changes: number, trend: keyof typeof TRENDS) =>
-    `; ${formatCount(changes)} ${changes === 1 ? 'change waits' : 'changes wait'}${TRENDS[trend][0]}`,
+    `; the backlog is ${formatCount(changes)} ${changes === 1 ? 'change' : 'changes'}${TRENDS[trend][0]}`,
   brief: (changes: number, trend: keyof typeof TRENDS) =>
     `backlog ${formatCount(changes)}${TRENDS[trend][1]}`,
-  draining: 'The sink is working off its backlog.',
+  draining: 'The sink is draining its backlog.',
   caughtUp: (us: number) => `Catching up took ${secondsWithTenths(us)}.`,
 } as const;
 
 export const idleCapture = {
   noSpans: 'idle: no changefeed is running',
-  elsewhere: 'it works for another changefeed',
-  due: 'idle until the owner next hands out spans',
+  elsewhere: 'serving another changefeed',
+  due: 'idle until the owner next rebalances spans',
   balanced: (spans: number, share: number) =>
     spans === 1
       ? 'idle: there is only one span'
-      : `idle: no capture has more than its share, ${share} of ${spans} spans`,
-  brief: 'idle: no span to spare',
+      : `idle: already balanced, with at most ${share} of ${spans} spans per capture`,
+  brief: 'idle: no spans to move',
 } as const;

@@ -5,20 +5,20 @@ import type { MessageFamily } from '../../../model/frame.ts';
 export const map = {
   families: 'Messages to show',
   family: (name: string, count: number) =>
-    `${count} ${name} ${count === 1 ? 'message' : 'messages'} in flight; a click hides or shows them`,
-  noMessages: 'No message is in flight.',
-  gone: 'This is no longer there.',
+    `${count} ${name} ${count === 1 ? 'message' : 'messages'} in flight; click to hide or show`,
+  noMessages: 'No messages are in flight.',
+  gone: 'This item no longer exists.',
   storeName: (id: number) => `store ${id}`,
   fsync: (words: string) => `fsync ${words}`,
   clock: (words: string) => `clock ${words}`,
-  led: (leaders: number, peers: number) => `leads ${leaders} of ${peers}`,
+  led: (leaders: number, peers: number) => `leaders: ${leaders} of ${peers}`,
   down: 'down',
   noTs: 'no timestamp yet',
   link: (a: string, b: string) => `${a} – ${b}`,
   linkBetween: (a: string, b: string) => `Link ${a} – ${b}`,
-  linkCut: 'cut',
+  linkCut: 'partitioned',
   linkSlow: (words: string) => `${words} slower`,
-  linkLossy: (percent: number) => `loses ${percent} %`,
+  linkLossy: (percent: number) => `${percent}% loss`,
   linkBill: (usd: string) => `$${usd}/month`,
   linkCarries: (perS: string, messages: string) => `${perS}, ${messages} messages/s in the last second`,
   acked: (acked: string, total: string) => `${acked} / ${total} acked`,
@@ -73,7 +73,7 @@ export const cards = {
   queues: (raftLog: number, apply: number, cdc: number) =>
     `raft log ${raftLog} · apply ${apply} · cdc ${cdc}`,
   batch: (count: number, size: string, lasts: string) =>
-    `${count} ${count === 1 ? 'message' : 'messages'}, ${size} · ${lasts} on the way`,
+    `${count} ${count === 1 ? 'message' : 'messages'}, ${size} · ${lasts} in flight`,
   changefeed: (id: string) => `changefeed ${id}`,
 } as const;
 
@@ -83,7 +83,7 @@ export const notes = {
   snapshot: 'snapshot',
   merging: 'merging',
   'syncing-ts': 'ts sync',
-  hibernated: 'asleep',
+  hibernated: 'hibernated',
   transferring: 'transfer',
   relaying: 'agent',
 } as const;

@@ -1,29 +1,29 @@
 /** English strings for the panels, such as the inspector. */
 
 export const inspector = {
-  cause: 'What holds the checkpoint',
-  hint: 'Click a Region, a store, a capture or a message. A right click shows what can be done to it.',
-  waiting: 'Asking the engine …',
-  actions: 'What can be done now',
+  cause: 'What is blocking the checkpoint',
+  hint: 'Click a Region, a store, a capture or a message. Right-click it for actions.',
+  waiting: 'Loading …',
+  actions: 'Available actions',
   changes: 'Since the last step',
-  noChanges: 'Since the last step nothing changed here.',
+  noChanges: 'Nothing has changed here since the last step.',
   progress: 'progress',
   follower: 'follower',
   matched: 'match',
   next: 'next',
-  sends: 'sends',
+  sends: 'sending',
   sending: {
     probe: 'one append, to find where the logs agree',
     replicate: 'appends',
     snapshot: 'a snapshot',
   },
-  paused: 'waits for an answer',
+  paused: 'waiting for a response',
   inFlight: 'in flight',
   appends: (count: number) => (count === 1 ? '1 append' : `${count} appends`),
   snapshotTo: (index: number) => `snapshot up to ${index}`,
   heard: 'heard from',
-  heardLately: 'lately',
-  heardNot: 'not lately',
+  heardLately: 'recently',
+  heardNot: 'not recently',
   close: 'Clear selection',
   splitAt: 'Split at key …',
 } as const;
@@ -34,10 +34,10 @@ export const written = {
 } as const;
 
 export const database = {
-  title: 'Ask the database',
-  query: 'Query in SQL',
-  ask: 'Ask',
-  waiting: 'Fetching SQLite …',
+  title: 'Query the database',
+  query: 'SQL query',
+  ask: 'Run query',
+  waiting: 'Loading SQLite …',
   more: (rows: number) => `The first ${rows} rows are shown.`,
 } as const;
 
@@ -45,48 +45,48 @@ export const log = {
   byYou: (words: string) => `You: ${words}`,
   byTest: (words: string) => `A test write: ${words}`,
   byScript: (words: string) => `The script: ${words}`,
-  matters: 'What matters',
+  matters: 'Key events',
   every: (lines: string) => `All ${lines} lines`,
   wholeCluster: 'Whole cluster',
   times: (times: string) => `${times} times`,
   others: {
     requests: (count: number) =>
-      `; likewise for ${count === 1 ? 'one other request' : `${count} other requests`}`,
-    senders: (count: number) =>
-      `; likewise for ${count === 1 ? 'one other sender' : `${count} other senders`}`,
+      `; same for ${count === 1 ? 'one other request' : `${count} other requests`}`,
+    senders: (count: number) => `; same for ${count === 1 ? 'one other sender' : `${count} other senders`}`,
   },
-  filter: 'Filter by words',
-  families: 'Kind of event',
-  anyKind: 'Any kind',
-  none: 'No line matches.',
-  dropped: 'The oldest lines are no longer kept.',
+  filter: 'Filter by text',
+  families: 'Event type',
+  anyKind: 'Any type',
+  none: 'No matching lines.',
+  dropped: 'The oldest lines have been discarded.',
 } as const;
 
 export const checks = {
   times: (count: string) => `${count} times`,
-  intro: 'Checks that read every event of the run. They share no code with the servers that they judge.',
+  intro:
+    'These checks verify invariants against every event in the run. They share no code with the simulated servers.',
   evaluations: 'evaluations',
   never: 'not evaluated yet',
   violated: (count: string) => `violated ${count} ×`,
   alerts: 'Alerts that a real Prometheus would fire',
   rule: (expr: string, seconds: number) => `${expr} for ${seconds} s`,
   alertTimes:
-    'The rules are those of TiCDC. They are meant for real clocks: where those of a run go ten times faster, six seconds of it count as a minute.',
+    'These are TiCDC’s alert rules. With shortened timeouts, six seconds of the run count as one minute.',
   faults: 'Active faults',
   heal: 'Heal',
 } as const;
 
 export const console = {
   line: 'Operation to send',
-  answers: 'Answers of the cluster',
+  answers: 'Responses',
   send: 'Send',
   nothing: 'Type an operation, or run an example:',
   examples: {
     raw: 'Write a key, then read it from the leader and a follower',
     bank: 'Transfer money in a transaction',
   },
-  hint: (ops: string) => `${ops} · store=ID asks that store whoever leads · ↑ earlier lines`,
+  hint: (ops: string) => `${ops} · store=ID sends to that store even if it is not the leader · ↑ history`,
   tools:
     'Also txnBegin, disaster, switchover, cdc redo apply, cdc cli undo (proposed), FLASHBACK CLUSTER, tikv-br',
-  notTyped: (word: string, ops: string) => `${word} is not an operation on keys; there are ${ops}`,
+  notTyped: (word: string, ops: string) => `${word} is not a key-value operation; expected one of ${ops}`,
 } as const;

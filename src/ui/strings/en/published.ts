@@ -3,10 +3,10 @@ import type { PublishedId, PublishedRow } from '../../../scenario/published/rows
 export type PublishedRowText = Pick<PublishedRow, 'title' | 'published' | 'differs'>;
 
 export const published = {
-  title: 'Published beside simulated',
+  title: 'Published vs. simulated results',
   intro:
-    'Results that people have published of real clusters, and the same experiments here, on production timers and three seeds. No constant was tuned to fit them.',
+    'Published results from real clusters, compared with the same experiments in Raftide using production timeouts and three seeds. No constants were tuned to match them.',
   real: 'Published',
-  here: 'Here',
+  here: 'Simulated',
   cell: (_id: PublishedId, _field: keyof PublishedRowText, english: string): string => english,
 } as const;

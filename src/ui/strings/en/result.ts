@@ -43,40 +43,40 @@ export const result = {
   alone: (clause: string) => `${sentenceCase(clause)}.`,
   and: (first: string, second: string) => `${first}, and ${second}`,
   held: (checks: number, guard: string | null) =>
-    `all ${checks} checks that apply held${guard === null ? '' : `, among them “${guard}”`}`,
+    `all ${checks} applicable checks passed${guard === null ? '' : `, including “${guard}”`}`,
   degraded: (guard: string | null) =>
-    `no guarantee was broken${guard === null ? '' : ` (“${guard}” held)`}, but the run is degraded`,
-  withCaveat: 'no check was violated, but see the warning above',
-  violated: (checks: number) => `${plural(checks, 'check')} ${checks === 1 ? 'was' : 'were'} violated`,
-  stamped: (key: string, ts: string) => `the only acknowledged write to ${key} was stamped ${ts}`,
+    `no invariant was violated${guard === null ? '' : ` (“${guard}” passed)`}, but the run is degraded`,
+  withCaveat: 'no invariant was violated, but see the warning above',
+  violated: (checks: number) => `${plural(checks, 'check')} failed`,
+  stamped: (key: string, ts: string) => `the only acknowledged write to ${key} has timestamp ${ts}`,
   counter: (holding: number, keys: number, copied: number | null) =>
-    `${holding} of ${keys} keys hold v + 1${copied === null ? '' : `, and ${copied} have the same value in the downstream cluster`}`,
+    `${holding} of ${keys} keys have the value v + 1${copied === null ? '' : `, and ${copied} have the same value in the downstream cluster`}`,
   clocks: (key: string, former: string, last: string) =>
-    `the last two writes to ${key} were stamped ${former} and then ${last}`,
+    `the last two writes to ${key} got timestamps ${former} and then ${last}`,
   sink: (targets: number, rows: string, twice: string) =>
-    `${targets === 1 ? 'the target' : `the ${targets} targets`} received ${rows} rows, ${twice === '0' ? 'none' : twice} of them duplicates`,
+    `${targets === 1 ? 'the downstream' : `the ${targets} downstream systems`} received ${rows} rows, ${twice === '0' ? 'none' : twice} of them duplicates`,
   schemaChanges: (arrived: number, all: number) =>
     all === 1
-      ? `the schema change ${arrived === 1 ? 'reached' : 'did not reach'} the target`
-      : `${arrived === all ? bothOrAll(all) : `${arrived} of ${all}`} schema changes reached the target`,
+      ? `the schema change ${arrived === 1 ? 'reached' : 'did not reach'} the downstream`
+      : `${arrived === all ? bothOrAll(all) : `${arrived} of ${all}`} schema changes reached the downstream`,
   tableRows: (there: string, upstream: string) =>
-    `its tables have ${there} rows where upstream has ${upstream}`,
+    `its tables have ${there} rows, compared with ${upstream} upstream`,
   backwards: (times: string) =>
     `the consumer read an older version after a newer one ${plural(times, 'time')}`,
   sum: (sum: string, expected: string | null) =>
     `the accounts add up to ${sum}${expected === null || expected === sum ? '' : ` instead of ${expected}`}`,
   lost: (lost: number, torn: number) =>
-    `${lost === 0 ? 'no transaction' : plural(lost, 'transaction')} ${lost > 1 ? 'are' : 'is'} lost${torn === 0 ? '' : `, ${torn} arrived in part`}`,
+    `${lost === 0 ? 'no transaction' : plural(lost, 'transaction')} ${lost > 1 ? 'are' : 'is'} lost${torn === 0 ? '' : `, ${torn} partly replicated`}`,
   placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }: Placement) =>
-    `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : `, from ${regionsAtFirst},`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; a store has ${formatRange(replicas, 'replica')} and ${formatRange(leaders, 'leader')}` : ''}.`,
+    `The run ends with ${plural(regions, 'Region')}${regions === regionsAtFirst ? '' : ` (initially ${regionsAtFirst})`} on ${plural(stores, 'store')} in ${plural(zones, 'zone')}${regions > 2 ? `; each store has ${formatRange(replicas, 'replica')} and ${formatRange(leaders, 'leader')}` : ''}.`,
   lagPeak: (worstUs: number, recoveredInUs: number | null) =>
-    `The lag reached ${secondsWithTenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${secondsWithTenths(recoveredInUs)}`}.`,
+    `Lag peaked at ${secondsWithTenths(worstUs)}${recoveredInUs === null ? '' : `, and was back to normal after ${secondsWithTenths(recoveredInUs)}`}.`,
   log: (stores: number, entry: number) =>
     `${stores === 1 ? 'the only running replica knows' : `${bothOrAll(stores)} running replicas know`} that the log is committed up to entry ${entry}`,
   lagWithoutPeak: (worstUs: number, usualUs: number) =>
-    `The lag was ${secondsWithTenths(worstUs)} at most${secondsWithTenths(usualUs) === secondsWithTenths(worstUs) ? '' : `, with a median of ${secondsWithTenths(usualUs)}`}.`,
+    `Lag never exceeded ${secondsWithTenths(worstUs)}${secondsWithTenths(usualUs) === secondsWithTenths(worstUs) ? '' : `, with a median of ${secondsWithTenths(usualUs)}`}.`,
   read: (key: string, value: string | null, isNewest: boolean) =>
-    `The last read of key ${key} returned ${value === null ? 'nothing' : `“${value}”`}${isNewest ? ', the newest acknowledged value' : ''}.`,
+    `The last read of key ${key} returned ${value === null ? 'nothing' : `“${value}”`}${isNewest ? ', the latest acknowledged value' : ''}.`,
   merges: (committed: number, rolledBack: number) =>
     sentenceCase(
       committed === 0
@@ -86,7 +86,7 @@ export const result = {
   leaders: (region: number, wins: readonly Win[], failed: number) => {
     const leadersText = wins.map(({ store, term }) => `store ${store} in term ${term}`).join(', then ');
     const only = `Region ${region} had only one leader, ${leadersText}`;
-    const manyLeadersText = `Region ${region} ${wins.length > NAMED_LEADERS_MAX ? `elected a leader ${wins.length} times` : `was led by ${leadersText}`}`;
+    const manyLeadersText = `Region ${region} ${wins.length > NAMED_LEADERS_MAX ? `elected a leader ${wins.length} times` : `elected ${leadersText}`}`;
     const failedElectionsText = `; ${spellCount(failed)} ${failed === 1 ? 'election' : 'elections'} had no winner`;
     return `${wins.length === 1 ? only : manyLeadersText}${failed === 0 ? '' : failedElectionsText}.`;
   },
@@ -99,11 +99,11 @@ export const result = {
   alerts: (fired: readonly { readonly alert: string; readonly at: number }[], rules: number) =>
     fired.length === 0
       ? `None of the ${rules} alert rules fired.`
-      : `Of ${rules} alert rules, ${spellCount(fired.length)} fired: ${formatList(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
+      : `${sentenceCase(spellCount(fired.length))} of the ${rules} alert rules fired: ${formatList(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
   joins: (joins: readonly { readonly policy: string; readonly epochs: readonly number[] }[]) =>
     `The join read ${formatList(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
   pdLeaders: (members: readonly string[]) =>
     members.length > NAMED_LEADERS_MAX
       ? `PD elected a leader ${members.length} times.`
-      : `PD was led by ${members.join(', then ')}.`,
+      : `The PD leader was ${members.join(', then ')}.`,
 } as const;

@@ -2,7 +2,7 @@
 export const share = {
   open: 'Share and save',
   notJson: (name: string, why: string) => `${name} is not a scenario document: ${why}`,
-  tooLarge: (name: string) => `${name} is larger than a scenario document can be (4 MB)`,
-  dropHere: 'Drop a scenario, output of pd-ctl, or a log',
+  tooLarge: (name: string) => `${name} exceeds the 4 MB limit for a scenario document`,
+  dropHere: 'Drop a scenario file, pd-ctl output or a log',
   openHere: 'Open in Raftide',
 } as const;

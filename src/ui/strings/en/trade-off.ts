@@ -12,7 +12,7 @@ export interface MetricComparison {
 }
 
 const formatComparison = ({ own, other }: MetricComparison) =>
-  own === other ? `${own} either way` : `${own} against ${other}`;
+  own === other ? `${own} either way` : `${own} versus ${other}`;
 
 const describeSetting = (
   setting: string,
@@ -32,12 +32,12 @@ function clause({ name, own, other, ownLine, otherLine, sign }: MetricComparison
 export const tradeOff = {
   overTime: 'Over time',
   name: 'Trade-off',
-  choose: 'Choose a setting to vary. Each of its values becomes a whole run.',
+  choose: 'Choose a setting to vary. The scenario is run once for each value.',
   chooseTitle: 'Choose a setting',
   unavailable: 'This run has no setting to vary.',
   by: 'by',
   hint: (seed: number) =>
-    `Each dot is a whole run on seed ${seed}, and the ringed one is on the stage. Drag the slider, or click a dot.`,
+    `Each dot is a full run with seed ${seed}. The circled one is shown in the cluster diagram. Drag the slider, or click a dot.`,
   flat: flatCurveWords,
   onLine: (figure: string, line: string) => (line === '' ? figure : `${figure} (${line})`),
   showFigure: 'Show it',
@@ -45,8 +45,8 @@ export const tradeOff = {
   progress: (done: number, all: number) => `${done} of ${all} runs are done.`,
   longer: 'Run twice as long',
   notMeasured: 'not measured in these runs',
-  badLink: (error: string) => `The link’s trade-off was left out: ${error}`,
-  head: (isFast: boolean) => `One seed, ${isFast ? 'fast' : 'production'} timers`,
+  badLink: (error: string) => `The trade-off in this link was ignored: ${error}`,
+  head: (isFast: boolean) => `One seed, ${isFast ? 'shortened' : 'production'} timeouts`,
   opening: (setting: string, value: string) => `With ${setting} at ${value}`,
   running: (opening: string) => `${opening}, the run is being computed …`,
   bad: (opening: string, ending: string, why: string) => `${opening}, the run ${ending}. ${why}`,
@@ -56,25 +56,25 @@ export const tradeOff = {
   badOnLine: (values: readonly string[], line: string, ending: string, why: string) =>
     `At ${values.join(', ')}, only the run “${line}” ${ending}. ${why}`,
   says: (opening: string, figures: readonly MetricComparison[]) =>
-    `${opening}, ${figures.map(clause).join('; ') || 'neither figure was measured'}.`,
+    `${opening}, ${figures.map(clause).join('; ') || 'neither metric was measured'}.`,
   endings: {
     broken: 'failed a check',
-    unjudged: 'could not be judged',
+    unjudged: 'could not be checked',
     unfinished: 'ended too early',
     degraded: 'was degraded',
   },
   statuses: {
-    broken: 'broken',
-    unjudged: 'not judged',
+    broken: 'violated',
+    unjudged: 'not checked',
     unfinished: 'unfinished',
     degraded: 'degraded',
     ok: '',
   },
   notes: tradeOffRemarkWords,
   lines: {
-    timestamps: { own: 'cached', baseline: 'asking PD' },
-    lease: { own: 'B dies', baseline: 'etcd pauses' },
-    clicks: { own: 'with your click', baseline: 'without' },
+    timestamps: { own: 'cached', baseline: 'not cached' },
+    lease: { own: 'B crashes', baseline: 'etcd pauses' },
+    clicks: { own: 'with your action', baseline: 'without' },
     flags: { own: 'this run', baseline: 'variant' },
   },
   figures: {
@@ -83,24 +83,24 @@ export const tradeOff = {
     writeP99Ms: 'Write latency (p99)',
     readP50Ms: 'Median read latency',
     readP99Ms: 'Read latency (p99)',
-    withoutServiceMs: 'Time without service',
+    withoutServiceMs: 'Write unavailability',
     medianLagMs: 'Median lag',
-    worstLagMs: 'Worst lag',
+    worstLagMs: 'Peak lag',
     sessionsLost: 'Number of sessions lost',
     medianAtRiskMs: 'Median data at risk',
     rpoMs: 'Data lost (RPO)',
     rtoMs: 'Downtime (RTO)',
-    crossZoneBytes: 'Cross-zone traffic per write',
+    crossZoneBytes: 'Cross-AZ traffic per write',
     replicaLagP50Ms: 'Median replica lag',
-    othersAgeMs: 'Other views’ worst age',
-    logKeptBytes: 'Log kept',
-    wholeAfterMs: 'Repair time (little data)',
+    othersAgeMs: 'Peak age of other views',
+    logKeptBytes: 'Log retained',
+    wholeAfterMs: 'Time to full replication (small data set)',
   },
   roundTrip: (a: string, b: string) => `the round trip between ${a} and ${b}`,
   timeOf: (command: string) => `the time of “${command}”`,
   fieldOf: (field: string, command: string) => `“${field}” of “${command}”`,
   fields: {
-    'config.ticdc.sessionTtlUs': 'a capture’s lease',
+    'config.ticdc.sessionTtlUs': 'the capture lease',
     'config.raft.electionTicks': 'the election timeout in ticks',
     'config.raft.heartbeatTicks': 'the heartbeat interval in ticks',
     'config.cdc.minTsIntervalUs': 'the resolved-ts interval',
@@ -109,10 +109,10 @@ export const tradeOff = {
     'config.cdc.sinkMemoryQuotaBytes': 'a store’s CDC memory quota',
     'config.store.snapshotBytesPerS': 'the snapshot speed limit',
     'config.txn.lockWaitUs': 'the lock wait timeout',
-    'config.pd.maxStoreDownUs': 'the time until a store is down',
+    'config.pd.maxStoreDownUs': 'the time until a store is marked Down',
     'config.pd.storeLimitPerMinute': 'the store limit',
-    'config.net.crossAzUs': 'the latency between zones',
-    'config.client.rpcTimeoutUs': 'the client’s timeout',
+    'config.net.crossAzUs': 'the cross-AZ latency',
+    'config.client.rpcTimeoutUs': 'the client timeout',
     'workload.threads': 'the number of threads',
     'workload.valueBytes': 'the value size in bytes',
     'cluster.changefeeds.syncpointIntervalUs': 'the syncpoint interval',
@@ -122,7 +122,7 @@ export const tradeOff = {
   card: {
     vary: 'Vary',
     search: 'Search: lease, disk, threads …',
-    nothing: 'No setting has all these words.',
+    nothing: 'No matching settings.',
     inProduction: (value: string) => `In production: ${value}.`,
     values: 'Values',
     above: 'Above',
@@ -138,41 +138,41 @@ export const tradeOff = {
       (opening, write, lag) =>
         `${opening}, a write takes ${write.sign === 0 ? `about ${write.own} with or without cached timestamps` : `${write.own} with cached timestamps and ${write.other} without`}. ` +
         (lag.sign > 0
-          ? `The price is lag: ${lag.own}, not ${lag.other}.`
+          ? `The cost is lag: ${lag.own} instead of ${lag.other}.`
           : `The lag is ${formatComparison(lag)}.`),
     ),
     'capture-joins': describeSetting(
-      'a capture’s lease',
+      'the capture lease',
       (value) => `With a lease of ${value}`,
       (opening, lag, sessions) =>
-        `${opening}, a capture’s death takes the lag to ${lag.own}. ${sessions.sign === 0 ? 'In return, healthy captures survive a short pause of etcd' : `The price: a short pause of etcd restarts ${sessions.other} of the healthy captures`}.`,
+        `${opening}, a capture crash raises the lag to ${lag.own}. ${sessions.sign === 0 ? 'In return, healthy captures survive a short etcd pause' : `The cost: a short etcd pause restarts ${sessions.other} of the healthy captures`}.`,
     ),
     'dr-undo': describeSetting(
       'syncpoint interval',
       (value) => `With a syncpoint every ${value}`,
       (opening, risk, lag) =>
-        `${opening}, undo risks ${risk.own} of data and a redo log ${risk.other === risk.own ? 'the same' : risk.other}. ${lag.sign < 0 ? `In return it lags ${lag.own}, not ${lag.other}` : `Nor does it clearly lag less: ${formatComparison(lag)}`}.`,
+        `${opening}, undo risks ${risk.own} of data and a redo log ${risk.other === risk.own ? 'the same' : risk.other}. ${lag.sign < 0 ? `In return, undo lags ${lag.own} instead of ${lag.other}` : `Undo does not clearly reduce lag either: ${formatComparison(lag)}`}.`,
     ),
     'ckpt-global-vs-partial': describeSetting(
       'time per row',
-      (value) => `When one view takes ${value} a row`,
+      (value) => `When one view takes ${value} per row`,
       (opening, age, log) =>
-        `${opening}, partial checkpoints ${age.sign < 0 ? `keep the others within ${age.own}, not ${age.other}` : `gain nothing: ${formatComparison(age)}`}. The price is ${log.own} of log.`,
+        `${opening}, partial checkpoints ${age.sign < 0 ? `keep the others within ${age.own} instead of ${age.other}` : `do not help: ${formatComparison(age)}`}. The cost is ${log.own} of retained log.`,
     ),
     'fr-vs-leader': describeSetting(
       'replicas per zone',
       (value) => `With ${value} ${value.includes('1') ? 'replica' : 'replicas'} per zone`,
       (opening, traffic, lag) =>
-        `${opening}, ${traffic.sign < 0 ? `agents cut a write’s cross-zone traffic from ${traffic.other} to ${traffic.own}` : `agents save nothing: a write sends ${traffic.own} across zones`}. ` +
+        `${opening}, ${traffic.sign < 0 ? `agents reduce cross-AZ traffic per write from ${traffic.other} to ${traffic.own}` : `agents save nothing: a write sends ${traffic.own} across zones`}. ` +
         (lag.sign > 0
-          ? `The price is replica lag: ${lag.own}, not ${lag.other}.`
+          ? `The cost is replica lag: ${lag.own} instead of ${lag.other}.`
           : `Replicas lag by ${lag.own}.`),
     ),
     'a-store-dies': describeSetting(
       'election timeout',
       (value) => `With an election timeout of ${value}`,
       (opening, outage, traffic) =>
-        `${opening}, a store’s death stops service for ${outage.own}. With heartbeats, each write costs ${traffic.own} across zones.`,
+        `${opening}, a store crash makes writes unavailable for ${outage.own}. Cross-AZ traffic is ${traffic.own} per write, including heartbeats.`,
     ),
   },
 } as const;

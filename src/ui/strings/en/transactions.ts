@@ -10,7 +10,7 @@ const formatRowShare = (n: number, all: number) => {
   return ['the row', 'both rows'][n - 1] ?? `all ${n} rows`;
 };
 const formatRowList = (rows: readonly string[]) => rows.join(rows.length === 2 ? ' and ' : ', ');
-const inMemory = (n: number) => (n === 1 ? 'One lock in memory' : `${formatCount(n)} locks in memory`);
+const inMemory = (n: number) => (n === 1 ? 'One in-memory lock' : `${formatCount(n)} in-memory locks`);
 
 export const transactions = {
   spoken: (name: string) => `Transaction ${name}`,
@@ -20,30 +20,30 @@ export const transactions = {
   size: (rows: number, size: number) => `${countWithNoun(rows, 'row')}, ${bytes(size)}`,
   transfer: (from: number, to: number) => `transfer ${from}→${to}`,
   commit: (txn: string) => `Commit “${txn}”`,
-  rollBack: (txn: string) => `Roll “${txn}” back`,
+  rollBack: (txn: string) => `Roll back “${txn}”`,
   lockRow: (txn: string) => `Lock another row in “${txn}” …`,
   killClient: (txn: string, client: string) => `Kill ${client}, the client of “${txn}”`,
   labels: { lockRow: 'Lock a row …', killClient: 'Kill its client' },
-  waitForEnd: (txn: string) => `Others wait until “${txn}” ends.`,
+  waitForEnd: (txn: string) => `Other transactions are waiting for “${txn}” to end.`,
   why: { noClient: 'no client is up' },
   modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
   protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
   /** The states that a transaction's label (pill) shows after the transaction's name. */
   state: {
     of: (name: string, state: string) => `${name}: ${state}`,
-    begins: 'begins',
-    reads: 'reads',
-    locks: 'locks',
+    begins: 'starting',
+    reads: 'reading',
+    locks: 'locking',
     idle: (us: number) => `open for ${briefDuration(us)}, idle`,
-    waits: (row: string) => `waits for ${row}`,
-    deadlock: 'deadlock, fails',
-    commits: 'commits',
+    waits: (row: string) => `waiting for ${row}`,
+    deadlock: 'aborted by deadlock',
+    commits: 'committing',
     prewritten: (done: number, rows: number) =>
       `${formatCount(done)} of ${formatCount(rows)} rows prewritten`,
     committed: 'committed',
     locksLeft: (locks: number) => `committed, ${countWithNoun(locks, 'lock')} left`,
-    rollsBack: 'rolls back',
-    gone: 'its client is gone',
+    rollsBack: 'rolling back',
+    gone: 'its client is down',
   },
   lock: {
     kinds: {
@@ -56,24 +56,24 @@ export const transactions = {
       `${kind} of ${owner} on ${rows}, store ${store}${isPrimary ? ', primary' : ''}`,
     inMemory: (row: string) => `${row}, in memory`,
     lost: (row: string) => `${row}: lost`,
-    waitsFor: (owner: string) => `waits for ${owner}`,
+    waitsFor: (owner: string) => `waiting for ${owner}`,
     deadlock: 'deadlock',
   },
   legend: {
     title: 'Locks · click one to follow it',
-    hollow: 'pessimistic: stops writers',
-    solid: 'prewritten: also holds the tide',
+    hollow: 'pessimistic: blocks writers',
+    solid: 'prewritten: also blocks resolved ts',
     primary: 'primary',
     short: ['pessimistic', 'prewritten'],
   },
   tide: {
-    cannotPass: (owner: string) => `the tide cannot pass ${owner}`,
-    heldFor: (us: number) => `held for ${briefDuration(us)}`,
+    cannotPass: (owner: string) => `${owner} blocks the resolved ts`,
+    heldFor: (us: number) => `blocked for ${briefDuration(us)}`,
     by: (locks: number, owner: string) => `by ${countWithNoun(locks, 'prewritten lock')} of ${owner}`,
     byShort: (owner: string) => `by ${owner}`,
-    passed: (owner: string) => ['The tide has passed', `the lock of ${owner}.`],
-    holds: (owner: string) => `“${owner}” holds`,
-    locksHold: 'locks hold',
+    passed: (owner: string) => ['The resolved ts has passed', `the lock of ${owner}.`],
+    holds: (owner: string) => `“${owner}” holds locks`,
+    locksHold: 'blocked by locks',
   },
   /** Notes on how far a transaction's rows have been replicated. A note for a capture is a list of alternatives, the longest first. */
   way: {
@@ -83,7 +83,7 @@ export const transactions = {
     ],
     committed: (n: number, all: number) => [`has ${formatRowShare(n, all)}, committed`, 'committed'],
     lacks: (owner: string, rows: readonly string[]) =>
-      `: ${formatRowList(rows)} ${rows.length === 1 ? 'is' : 'are'} still as before ${owner}`,
+      `: ${formatRowList(rows)} ${rows.length === 1 ? 'is' : 'are'} not yet updated by ${owner}`,
     arrived: (owner: string, rows: readonly string[]) =>
       `: it has what ${owner} wrote to ${formatRowList(rows)}`,
   },
@@ -96,19 +96,19 @@ export const transactions = {
     following: (name: string) => `Following ${name}`,
     stop: 'Stop following',
     latest: 'Follow the latest transaction',
-    notYet: 'It has not begun yet.',
-    unknown: 'There is no record of it at this moment.',
-    none: 'No named transaction has begun yet.',
+    notYet: 'This transaction has not started yet.',
+    unknown: 'There is no record of this transaction at this time.',
+    none: 'No named transaction has started yet.',
     startTs: 'start ts',
     commitTs: 'commit ts',
-    waits: 'The application waits',
+    waits: 'The application is waiting',
     waited: 'The application waited',
     toCome: 'Still to come',
     after: 'Then',
     ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown', abandoned: 'no client' },
     /** For each step of a transaction, its name and a note on where its time is spent. */
     steps: {
-      earlier: ['earlier tries', 'rolled back'],
+      earlier: ['earlier attempts', 'rolled back'],
       'start-ts': ['start ts', 'PD'],
       read: ['read', 'no lock'],
       lock: ['lock', 'leader'],
@@ -117,11 +117,11 @@ export const transactions = {
       'fresh-ts': ['fresh ts', 'PD'],
       prewrite: ['prewrite', 'through Raft'],
       'commit-primary': ['commit primary', 'through Raft'],
-      rollback: ['roll back', 'locks go'],
-      abandoned: ['no client', 'locks stay'],
-      'one-phase': ['commit at once', 'one round of Raft'],
+      rollback: ['roll back', 'locks released'],
+      abandoned: ['no client', 'locks remain'],
+      'one-phase': ['one-phase commit', 'one round of Raft'],
       commit: ['commit sent', 'to the leaders'],
-      tide: ['tide passes', 'every Region'],
+      tide: ['resolved', 'in every Region'],
       sink: ['sink writes', 'all rows'],
     },
     lock: (row: string) => `lock ${row}`,
@@ -130,7 +130,7 @@ export const transactions = {
     kept: { memory: 'memory', log: 'Raft' },
     seen: (seen: number, rows: number) => `readers see ${formatCount(seen)} of ${formatCount(rows)} rows`,
     pieces: (pieces: number) =>
-      pieces === 1 ? 'whole, in one transaction' : `in ${formatCount(pieces)} pieces`,
+      pieces === 1 ? 'in a single transaction' : `in ${formatCount(pieces)} pieces`,
   },
   line: {
     now: 'now',
@@ -140,17 +140,17 @@ export const transactions = {
         ? ['pessimistic lock: only writers of this row wait', 'pessimistic lock', 'lock']
         : ['pessimistic locks: only writers of these rows wait', 'pessimistic locks', 'locks'],
     waits: (owner: string, us: number) => [
-      `waits for ${owner}, ${briefDuration(us)}`,
-      `waits ${briefDuration(us)}`,
-      'waits',
+      `waiting for ${owner}, ${briefDuration(us)}`,
+      `waiting ${briefDuration(us)}`,
+      'waiting',
     ],
     holds: (us: number) => [
-      `prewritten: holds the tide, ${briefDuration(us)}`,
-      `holds the tide, ${briefDuration(us)}`,
+      `prewritten: blocks resolved ts, ${briefDuration(us)}`,
+      `blocks resolved ts, ${briefDuration(us)}`,
       briefDuration(us),
     ],
     delivery: (us: number) => [`to the sink, ${briefDuration(us)}`, 'to the sink', 'sink'],
-    ahead: ['commit', 'tide', 'sink'],
+    ahead: ['commit', 'resolved', 'sink'],
     lost: 'lock lost',
   },
   did: {
@@ -175,36 +175,36 @@ export const transactions = {
   },
   answered: {
     locked: (us: number, rows: number) =>
-      `It had its ${rows === 1 ? 'lock' : 'locks'} after ${briefDuration(us)}.`,
+      `It acquired its ${rows === 1 ? 'lock' : 'locks'} after ${briefDuration(us)}.`,
     committed: (us: number, protocol: string | null) =>
-      `It committed after ${briefDuration(us)}${protocol === null ? '' : `, by ${protocol}`}.`,
+      `It committed after ${briefDuration(us)}${protocol === null ? '' : `, using ${protocol}`}.`,
     rolledBack: (us: number) => `That took ${briefDuration(us)}.`,
     failed: (us: number, error: string) => `It failed after ${briefDuration(us)}: ${error}.`,
   },
   outcome: {
-    split: (n: number) => `${inMemory(n)} went to the new Region.`,
-    transfer: (n: number) => `${inMemory(n)} went through Raft first.`,
+    split: (n: number) => `${inMemory(n)} moved to the new Region.`,
+    transfer: (n: number) => `${inMemory(n)} went through Raft before the transfer.`,
     merge: (n: number) => `${inMemory(n)} went through Raft before the merge.`,
     lost: (n: number) => `${inMemory(n)} ${n === 1 ? 'is' : 'are'} lost.`,
-    kept: 'No lock was lost.',
+    kept: 'No locks were lost.',
     left: (n: number) =>
       n === 1
-        ? 'One lock has no client, and stays until somebody meets it after its TTL.'
-        : `${formatCount(n)} locks have no client, and stay until somebody meets them after their TTL.`,
+        ? 'One lock is orphaned until its TTL expires and another request resolves it.'
+        : `${formatCount(n)} locks are orphaned until their TTL expires and another request resolves them.`,
   },
   result: {
     delivered: (txn: string, tookUs: number, laterUs: number) =>
-      `“${txn}” committed in ${briefDuration(tookUs)}, and MySQL had it ${briefDuration(laterUs)} later.`,
+      `“${txn}” committed in ${briefDuration(tookUs)}, and reached MySQL ${briefDuration(laterUs)} later.`,
     held: (txn: string, rows: number, openUs: number, heldUs: number) =>
-      `“${txn}”, of ${countWithNoun(rows, 'row')}, was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never held the tide' : `held the tide for ${briefDuration(heldUs)}`}.`,
+      `“${txn}” (${countWithNoun(rows, 'row')}) was open for ${briefDuration(openUs)} and ${heldUs === 0 ? 'never blocked the resolved ts' : `blocked the resolved ts for ${briefDuration(heldUs)}`}.`,
     victim: (txn: string, us: number) =>
-      `“${txn}” closed the cycle, and was rolled back within ${briefDuration(us)}.`,
+      `“${txn}” caused the deadlock and was rolled back within ${briefDuration(us)}.`,
     survivor: (txn: string, us: number) => `“${txn}” waited ${briefDuration(us)}, and committed.`,
     kept: (txn: string, kept: number, locks: number, waiters: number, us: number) =>
       `“${txn}” kept ${kept} of its ${countWithNoun(locks, 'lock')}, and ${countWithNoun(waiters, 'transaction')} waited at least ${briefDuration(us)} for them.`,
     lost: (txn: string, locks: number, error: string | null) =>
       `“${txn}” lost ${countWithNoun(locks, 'lock')} and ${error === null ? 'still committed' : `failed with ${error}`}.`,
     pieces: (database: string, rows: number, pieces: number, us: number) =>
-      `${database} got the ${countWithNoun(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
+      `${database} received the ${countWithNoun(rows, 'row')} ${pieces === 1 ? 'in one transaction' : `in ${pieces} pieces, over ${briefDuration(us)}`}.`,
   },
 } as const;

@@ -11,14 +11,14 @@ const OPERATION_LABELS: Readonly<Record<WriteOp, string>> = {
 
 /** English sentences on where the time of a write or a lag went. They are in the present tense, to match the engine's causes. */
 export const waterfall = {
-  missing: 'The run has not made this write. It comes later, or an action has changed the run.',
+  missing: 'This write has not happened. It is later in the run, or an action changed the run.',
   subject: (op: WriteOp, key: string | null) =>
     `The ${OPERATION_LABELS[op]}${key === null ? '' : ` ${op === 'txn' ? 'on' : 'of'} ${key}`}`,
   took: {
     acked: (time: string) => `takes ${time}`,
     aborted: (time: string) => `is aborted after ${time}`,
     failed: (time: string) => `fails after ${time}`,
-    unknown: (time: string) => `ends without an answer after ${time}`,
+    unknown: (time: string) => `ends without a response after ${time}`,
     waiting: (time: string) => `is still waiting after ${time}`,
   } satisfies Record<WriteResultKind | 'waiting', unknown>,
   sentence: (subject: string, took: string, retries: number, why: string | null) =>
@@ -32,13 +32,13 @@ export const waterfall = {
     backoff: { name: 'backoff', spent: 'backing off' },
     pd: { name: 'PD', spent: 'waiting for PD' },
     request: { name: 'request', spent: 'on the network and in the store, outside Raft' },
-    raft: { name: 'Raft', spent: 'waiting for a majority to have it on disk' },
-    reply: { name: 'apply and reply', spent: 'being applied and answered' },
+    raft: { name: 'Raft', spent: 'waiting for a majority to persist it' },
+    reply: { name: 'apply and reply', spent: 'being applied and acknowledged' },
   } satisfies Record<WaitKind, unknown>,
   steps: {
     lock: 'Wait for a lock',
     backoff: 'Back off',
-    pd: 'Ask PD for the route',
+    pd: 'Look up the Region in PD',
     request: 'Send the request',
     raft: 'Replicate',
     reply: 'Apply and reply',
@@ -61,21 +61,21 @@ export const waterfall = {
   attempt: 'Attempt',
   failedWith: (step: string, error: string) => `${step}: ${error}`,
   table: 'Where the time went',
-  began: (request: number, moment: string) => `request ${request}, made at ${moment}`,
+  began: (request: number, moment: string) => `request ${request}, sent at ${moment}`,
   seek: (moment: string) => `Go to ${moment}`,
-  follow: 'Follow on the stage',
+  follow: 'Follow in the cluster diagram',
   lag: {
-    missing: 'The run has not had this lag. It comes later, or an action has changed the run.',
+    missing: 'This lag spike has not happened. It is later in the run, or an action changed the run.',
     subjects: { changefeed: (id: string) => `changefeed ${id}`, view: (id: string) => `view ${id}` },
     sentence: (moment: string, subject: string, lag: string, causes: readonly string[]) =>
-      `At ${moment}, ${subject} is ${lag} behind${causes.length === 0 ? ', as usual' : `: ${causes.join('; ')}`}.`,
-    kinds: { usual: 'Usual lag', failure: 'Failure', step: 'Recovery or work' },
+      `At ${moment}, ${subject} is ${lag} behind${causes.length === 0 ? ', which is normal' : `: ${causes.join('; ')}`}.`,
+    kinds: { usual: 'Normal lag', failure: 'Failure', step: 'Recovery or processing' },
     usually: {
-      changefeed: 'what resolving, writing and reporting take in a healthy cluster',
-      view: 'what the changefeed and the next checkpoint take in a healthy cluster',
+      changefeed: 'the time to resolve, write and report a change in a healthy cluster',
+      view: 'the time for the changefeed and the next checkpoint in a healthy cluster',
     },
-    holds: (what: string) => `holds up ${what}`,
-    began: (moment: string) => `the wait of a change made at ${moment}`,
+    holds: (what: string) => `blocks ${what}`,
+    began: (moment: string) => `the delay of a change made at ${moment}`,
   },
 };
 

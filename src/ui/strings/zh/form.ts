@@ -198,7 +198,7 @@ export const formZh: FormStrings = {
     txnCommit: ['提交事务', { txn }],
     txnRollback: ['回滚事务', { txn }],
     'partition-az': ['隔离可用区', { az: zoneLabel }, '网络分区'],
-    'cut-link': ['断开链路', { ...link }],
+    'cut-link': ['网络分区', { ...link }],
     'slow-link': ['拖慢链路', { ...link, addUs: '增加的延迟' }, '网络延迟'],
     'lossy-link': ['链路丢包', { ...link, lossPpm: '丢包率' }, '网络'],
     'slow-disk': ['拖慢磁盘', { process, addUs: '每次写入增加的耗时', io: ioLabel }, '延迟 慢盘'],

@@ -19,7 +19,7 @@ export const menuZh: MenuStrings = {
     workers: 'Sink worker 数',
     disk: '磁盘',
     clock: '时钟',
-    cutLink: '断开链路',
+    cutLink: '网络分区',
     error: '返回错误',
   },
   names: {

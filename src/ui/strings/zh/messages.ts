@@ -143,7 +143,7 @@ export const messagesZh: MessageStrings = {
   lanes: { pd: 'PD', etcd: 'etcd', downstream: '下游' },
   roles: {
     down: '宕机',
-    paused: '冻结',
+    paused: '暂停',
     owner: 'owner',
     leads: (regions) => `Region ${regions.join('、')} 的 leader`,
     campaigns: (regions) => `竞选 Region ${regions.join('、')}`,

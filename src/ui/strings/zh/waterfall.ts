@@ -53,7 +53,7 @@ export const waterfallZh: WaterfallStrings = {
   table: '耗时分解',
   began: (request, moment) => `请求 ${request}，发起于 ${moment}`,
   seek: (moment) => `跳到 ${moment}`,
-  follow: '在舞台上跟踪',
+  follow: '在集群图中跟踪',
   lag: {
     missing: '这次运行中还没有这段延迟：它发生在之后，或者某个操作改变了运行。',
     subjects: { changefeed: (id) => `changefeed ${id}`, view: (id) => `视图 ${id}` },

@@ -44,8 +44,8 @@ test('faults of one lane that begin and end together share a bar, and nothing el
   const { bars } = described('', { bars: [...CUTS, ...others] });
   expect(bars.map(({ places }) => places)).toEqual([[0, 1], [2], [3], [4], [5]]);
   expect(bars.slice(0, 2)).toMatchObject([
-    { look: 'fault', label: 'cut off from store 2; cut off from east' },
-    { label: 'cut off from store 1' },
+    { look: 'fault', label: 'partitioned from store 2; partitioned from east' },
+    { label: 'partitioned from store 1' },
   ]);
 });
 
@@ -69,7 +69,7 @@ describe('a card', () => {
   test('keeps its label where it closes a subscription, since that says why', () => {
     const error = 'cdc.error error=NotLeader';
     expect(markFor(`* 100 store-1 ${error}`, [bar('closed', 'store-1', 100, null, error)])).toEqual([
-      'tells the capture: NotLeader',
+      'notifies the capture: NotLeader',
       null,
     ]);
   });
@@ -103,7 +103,7 @@ test('only a slow message has a label, which names it as exactly as is known', (
   ];
   expect(described('', { flights }).flights.map(({ label }) => label)).toEqual([
     '',
-    ...['vote request', 'reply', 'message'].map((name) => `${name}: 500 ms on its way`),
+    ...['vote request', 'reply', 'message'].map((name) => `${name}: 500 ms in flight`),
   ]);
 });
 
@@ -113,7 +113,7 @@ test.each<[string, RaceDiagramBar[]]>([
     [bar('merged', 'store-2', 0, null, 'any region=5 source=1'), LEADS],
   ],
   [
-    'two captures hold key a',
+    'two captures replicate key a',
     [bar('replicates', 'capture-a', 0, null), bar('replicates', 'capture-b', 0, null)],
   ],
   ['two PD leaders', [bar('leads-pd', 'pd-1', 0, null), bar('leads-pd', 'pd-2', 0, null)]],
@@ -130,11 +130,11 @@ test.each<[DifferenceWithRuleOn, look: string, at: number, label: string]>([
     { is: 'event', lane: 'store-2', at: ms(250), event: parseTestEvent('raw.refused') as RaceDiagramEvent },
     'saved',
     250,
-    'Store 2: refuses the write',
+    'Store 2: rejects the write',
   ],
   [{ is: 'no-event', card: 0 }, 'absent', 400, 'Store 3: leader, term 2'],
-  [{ is: 'no-answer', card: 0 }, 'saved', 400, 'Store 3: gets no answer'],
-  [{ is: 'no-bar', bar: 0 }, 'absent', 100, 'Store 1: leads Region 1, term 2'],
+  [{ is: 'no-answer', card: 0 }, 'saved', 400, 'Store 3: gets no response'],
+  [{ is: 'no-bar', bar: 0 }, 'absent', 100, 'Store 1: leader of Region 1, term 2'],
   [{ is: 'end', bar: 0, at: ms(150) }, 'saved', 150, 'Store 1: steps down'],
 ])('the green strip shows a difference %j', (difference, look, at, label) => {
   const { saved } = described(`* 400 store-3 ${ELECTED}`, { bars: [LEADS], differences: [difference] });

@@ -3,28 +3,28 @@ import type { HistoryStrings } from '../../fork-strings.ts';
 /** The short English labels on the bars, marks and arrows of a history diagram. Each step's full sentence is shown above the diagram. */
 export const raceHistoryStringsEn: HistoryStrings = {
   bars: {
-    leads: ({ region, term }) => `leads Region ${region}, term ${term}`,
-    asks: ({ term }) => `asks for votes, term ${term}`,
+    leads: ({ region, term }) => `leader of Region ${region}, term ${term}`,
+    asks: ({ term }) => `candidate, term ${term}`,
     uncommitted: ({ term }) => `has committed nothing in term ${term}`,
     lease: () => 'lease: local reads',
-    'leads-pd': () => 'leads PD',
+    'leads-pd': () => 'PD leader',
     owner: () => 'acts as the owner',
     replicates: (_, n) => `replicates ${n.key(n.harmedKey)}`,
     session: () => 'lease in etcd',
     down: () => 'down',
-    frozen: () => 'frozen',
+    frozen: () => 'paused',
     fault({ says }, n) {
       switch (says[0]) {
         case 'fault.link-cut':
-          if (says[3] !== 'one') return `cut off from ${n.otherEnd(says)}`;
-          return `nothing passes ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
+          if (says[3] !== 'one') return `partitioned from ${n.otherEnd(says)}`;
+          return `traffic blocked ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
         case 'fault.link-slow':
           if (says[3] !== 'one') return `slow link with ${n.otherEnd(says)}`;
           return `slow link ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
         case 'fault.worker-stalled':
-          return `${says[2]} worker stalls`;
+          return `${says[2]} worker stalled`;
         case 'fault.disk-stalled':
-          return 'disk stalls';
+          return 'disk stalled';
         case 'fault.disk-slow':
           return 'slow disk';
         default:
@@ -32,63 +32,65 @@ export const raceHistoryStringsEn: HistoryStrings = {
       }
     },
     splitting: ({ region }) => `splits Region ${region}`,
-    merging: ({ region, index }) => `Region ${region} frozen for a merge, at entry ${index}`,
+    merging: ({ region, index }) => `Region ${region} merging, from entry ${index}`,
     merged: ({ source, region }) => `has merged Region ${source} into ${region}`,
     'no-replica': ({ region }) => `has no replica of Region ${region}`,
     snapshot: () => 'snapshot not applied yet',
-    scans: (_, n) => `scans older rows for ${n.subscriber}`,
+    scans: (_, n) => `incremental scan for ${n.subscriber}`,
     subscription: ({ region }, n) => `streams Region ${region} to ${n.subscriber}`,
     closed: () => 'that subscription is closed',
-    'not-copied': ({ key, ts }, n) => `${n.key(key)} of ${n.ts(ts)} is not downstream`,
-    'not-sent': ({ key, ts }, n) => `${n.key(key)} of ${n.ts(ts)} is not sent`,
+    'not-copied': ({ key, ts }, n) => `${n.key(key)} at ${n.ts(ts)} is not downstream`,
+    'not-sent': ({ key, ts }, n) => `${n.key(key)} at ${n.ts(ts)} is not sent`,
     stamped: ({ ts }, n) => `a write holds ${n.ts(ts)}`,
-    request: ({ op, key }, n) => `${op} of ${n.key(key)} waits`,
+    request: ({ op, key }, n) => `${op} of ${n.key(key)} pending`,
     lock: ({ startTs, key }, n) => `${n.txn(startTs)} locks ${n.key(key)}`,
-    'lost-lock': ({ startTs }, n) => `${n.txn(startTs)} runs on without its lock`,
+    'lost-lock': ({ startTs }, n) => `${n.txn(startTs)} continues without its lock`,
   },
   marks: {
     'process.started': () => 'starts',
-    'tso.granted': ({ last, count }, n) => `grants ${n.granted(last, count)}`,
+    'tso.granted': ({ last, count }, n) => `allocates ${n.granted(last, count)}`,
     'tso.window-saved': ({ savedMs }) => `saves ${savedMs} ms`,
-    'ts.flushed': ({ ts }, n) => `fresh timestamps: ${n.ts(ts)}`,
+    'ts.flushed': ({ ts }, n) => `TSO cache flushed: ${n.ts(ts)}`,
     'ts.led': ({ clock }, n) => `clock at ${n.ts(clock)}`,
     'raft.role-changed': ({ role, term }) => `${role}, term ${term}`,
     'quorum.answered': ({ asker, reason }) => `${reason === null ? 'votes' : 'no vote'} for store ${asker}`,
     'region.updated': () => 'applies the split',
     'region.merge-committed': ({ source, region }) => `merges Region ${source} into ${region}`,
-    'region.merge-rolled-back': () => 'rolls the merge back',
+    'region.merge-rolled-back': () => 'rolls back the merge',
     'client.acked': ({ op, key, value }, n) =>
       op === 'get' || op === 'cas'
-        ? `${op === 'get' ? 'read' : 'swap'} finds ${n.value(value)}`
+        ? `${op === 'get' ? 'read' : 'swap'} returns ${n.value(value)}`
         : `write of ${n.key(key)}: OK`,
     'client.failed': () => 'the request fails',
     'client.unknown': () => 'outcome unknown',
-    'raw.refused': () => 'refuses the write',
+    'raw.refused': () => 'rejects the write',
     'raw.proposed': ({ key, value, ts, sourceTs }, n) =>
       `${value === null ? `deletes ${n.key(key)}` : `${n.key(key)} = ${n.value(value)}`} ${sourceTs > 0 ? `from ${n.ts(sourceTs)}` : `at ${n.ts(ts)}`}`,
     'txn.commit-proposed': ({ startTs, key, ts, sourceTs }, n) =>
-      sourceTs > 0 ? `copy from ${n.ts(sourceTs)}` : `${n.txn(startTs)} commits ${n.key(key)} at ${n.ts(ts)}`,
+      sourceTs > 0
+        ? `replicated from ${n.ts(sourceTs)}`
+        : `${n.txn(startTs)} commits ${n.key(key)} at ${n.ts(ts)}`,
     'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} prewrites`,
     'txn.read': ({ startTs, keys, values }, n) => `${n.txn(startTs)} reads ${n.rows(keys, values)}`,
     'txn.read-for-update': ({ startTs, keys, values }, n) =>
       `${n.txn(startTs)} reads ${n.rows(keys, values)}`,
-    'txn.rollback-proposed': ({ startTs }, n) => `rolls ${n.txn(startTs)} back`,
+    'txn.rollback-proposed': ({ startTs }, n) => `rolls back ${n.txn(startTs)}`,
     'txn.waits': ({ startTs, holderTs }, n) => `${n.txn(startTs)} waits for ${n.txn(holderTs)}`,
-    'txn.deadlock': () => 'finds the deadlock',
-    'txn.locks-moved': () => 'passes its locks on',
-    'txn.refused': ({ error }) => `answers ${error}`,
+    'txn.deadlock': () => 'detects the deadlock',
+    'txn.locks-moved': () => 'hands over its locks',
+    'txn.refused': ({ error }) => `returns ${error}`,
     'read.served': ({ readTs }, n) => `reads as of ${n.ts(readTs)}`,
     'safe-ts.advanced': ({ ts }, n) => `safe ts ${n.ts(ts)}`,
     'safe-ts.reset': ({ ts }, n) => `safe ts ${n.ts(ts)}`,
     'cdc.unsubscribed': () => 'a subscriber leaves',
     'cdc.snapshot-taken': ({ index }) => `snapshot at entry ${index}`,
-    'cdc.sent': ({ key, ts }, n) => `sends ${n.key(key)} of ${n.ts(ts)}`,
+    'cdc.sent': ({ key, ts }, n) => `sends ${n.key(key)} at ${n.ts(ts)}`,
     'cdc.resolved': ({ ts }, n) => `resolved ts ${n.ts(ts)}`,
-    'cdc.error': ({ error }) => `tells the capture: ${error}`,
-    'capture.gone': ({ capture }) => `${capture} is gone`,
+    'cdc.error': ({ error }) => `notifies the capture: ${error}`,
+    'capture.gone': ({ capture }) => `${capture} lost its lease`,
     'capture.session-lost': () => 'stops all work',
     'puller.resolved': ({ ts }, n) => `resolved ts ${n.ts(ts)}`,
-    'sink.wrote': ({ key, ts }, n) => `writes ${n.key(key)} of ${n.ts(ts)}`,
+    'sink.wrote': ({ key, ts }, n) => `writes ${n.key(key)} at ${n.ts(ts)}`,
     'changefeed.checkpoint': ({ checkpoint }, n) => `checkpoint ${n.ts(checkpoint)}`,
     'changefeed.persisted': ({ checkpoint }, n) => `checkpoint ${n.ts(checkpoint)}`,
   },
@@ -105,19 +107,19 @@ export const raceHistoryStringsEn: HistoryStrings = {
     MsgApp: 'append',
     MsgAppResp: 'append reply',
   },
-  onItsWay: (message, duration) => `${message}: ${duration} on its way`,
+  onItsWay: (message, duration) => `${message}: ${duration} in flight`,
   overlaps: {
     leads: (region) => `two leaders for the keys of Region ${region}`,
     'leads-pd': 'two PD leaders',
-    replicates: (key) => `two captures hold ${key}`,
+    replicates: (key) => `two captures replicate ${key}`,
   },
   ends: {
     leads: 'steps down',
-    lease: 'the lease ends',
+    lease: 'the lease expires',
     replicates: 'stops',
-    'not-copied': 'it is downstream',
+    'not-copied': 'replicated',
     asks: 'gives up',
   },
-  noAnswer: 'gets no answer',
+  noAnswer: 'gets no response',
   withRule: 'With the rule',
 };

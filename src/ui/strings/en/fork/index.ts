@@ -11,11 +11,11 @@ export const forkEn = {
   lapses: stepWithoutRuleStringsEn,
   title: 'Why it broke',
   searching: 'Looking for the step and the commands that matter …',
-  leadUp: 'What leads up to it',
+  leadUp: 'Preceding events',
   without: 'Without the rule',
   asItRan: 'What happens',
-  step: 'the rule’s step',
-  open: 'Open the run at this moment',
+  step: 'where the rule applies',
+  open: 'Open the run at this time',
   earlier: 'Back one step',
   further: 'Next step',
   onLane: (lane: string, what: string) => `${lane}: ${what}`,
@@ -28,7 +28,7 @@ export const forkEn = {
   and: '; ',
   until: (text: string, moment: string) => `${text}, until ${moment}`,
   delayed: (from: string, duration: string) => `the message from ${from} was delayed by ${duration}`,
-  answered: (by: string) => `the answer is from ${by}`,
+  answered: (by: string) => `the response is from ${by}`,
   sentBy: (by: string) => `${by} sent it`,
   applied: (moment: string) => `it takes effect at ${moment}`,
   it: 'it ',
@@ -37,7 +37,7 @@ export const forkEn = {
   slow: (duration: string) => `delayed by ${duration}`,
   via: (process: string) => `via ${process}`,
   messages: { resolved: 'resolved ts', reply: 'reply', other: 'message' },
-  later: (moment: string) => `In all, by ${moment}:`,
+  later: (moment: string) => `In total, by ${moment}:`,
   losesDisk: (store: string) => `${store} loses its disk`,
   thenCrash: (process: string, more: number) =>
     more === 0 ? `then ${process} crashes` : `then ${more + 1} processes crash`,
@@ -56,15 +56,15 @@ export const forkEn = {
   noRule: 'No single rule prevents this',
   noRuleFound: 'No rule was found that prevents this',
   together: (rules: readonly string[]) =>
-    `These rules are off, and prevent it only together: ${rules.join(', ')}.`,
+    `These rules are disabled, and prevent the failure only in combination: ${rules.join(', ')}.`,
   tried: (rules: readonly string[], untried: number) =>
     rules.length === 0
-      ? 'Every rule is on.'
-      : `It also happens with any one of these switched on: ${rules.join(', ')}. ${untried === 0 ? 'Every other rule is on.' : `Another ${untried} were not tried.`}`,
+      ? 'All rules are enabled.'
+      : `It also happens with any one of these enabled: ${rules.join(', ')}. ${untried === 0 ? 'All other rules are enabled.' : `Another ${untried} were not tried.`}`,
   endings: {
-    clean: 'From there, every check holds to the end of the run.',
-    spared: 'This harm never comes, though another check still fails.',
-    later: 'This harm does not come then, though the same check fails later.',
+    clean: 'From there, all checks pass until the end of the run.',
+    spared: 'This violation never occurs, although another check still fails.',
+    later: 'This violation does not occur at that point, although the same check fails later.',
     harmed: 'The run fails with the rule, too.',
   },
 };

@@ -23,7 +23,7 @@ const describeArrival = (event: TargetWriteEvent, n: ForkFormatters) => {
 export const eventCardStringsZh: EventCardStrings = {
   'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
   'process.crashed': ({ process }) => `${process} 崩溃`,
-  'process.paused': ({ process }) => `${process} 被冻结`,
+  'process.paused': ({ process }) => `${process} 暂停`,
   'process.resumed': ({ process }) => `${process} 恢复运行`,
   'process.started': ({ process, incarnation }) => `${process} ${incarnation > 1 ? '重启' : '启动'}`,
   'pd.elected': (_, n) => `${n.who} 成为 PD 的 leader`,
@@ -47,7 +47,7 @@ export const eventCardStringsZh: EventCardStrings = {
     `${n.who} 开始从 Region ${region} 分裂出 Region ${newRegion}`,
   'region.updated': ({ region }, n) => `${n.who} apply 了 Region ${region} 的分裂`,
   'region.merge-prepared': ({ region, index }, n) =>
-    `${n.who} 在第 ${index} 条日志处为合并冻结 Region ${region}`,
+    `${n.who} 在第 ${index} 条日志处对 Region ${region} 执行 PrepareMerge`,
   'region.merge-committed': ({ region, source }, n) => `${n.who} 把 Region ${source} 合并进 Region ${region}`,
   'region.merge-rolled-back': ({ region }, n) => `${n.who} 回滚了 Region ${region} 的合并`,
   'region.destroyed': ({ region }, n) => `${n.who} 销毁了自己的 Region ${region} 副本`,
@@ -126,7 +126,7 @@ export const eventCardStringsZh: EventCardStrings = {
     `changefeed ${changefeed} ${STATES[state] ?? `进入 ${state} 状态`}`,
   'ddl.done': ({ verb, table, ts, version }, n) =>
     `${table} 上的 ${verb} 在 ${n.ts(ts)} 提交，${verb.startsWith('TRUNCATE') ? '用一张新表取代了它' : `版本为 ${version}`}`,
-  'ddl.sent': ({ verb }, n) => `${n.who} 把 ${verb} 发往目标`,
+  'ddl.sent': ({ verb }, n) => `${n.who} 把 ${verb} 发往下游`,
   'ddl.postponed': ({ verb }, n) => `${n.who} 暂缓发送 ${verb}`,
   'ddl.queued': ({ verb }, n) => `${n.who} 把 ${verb} 排在索引之后`,
   'ddl.applied': ({ verb, table }, n) => `${n.who} 在 ${table} 上执行 ${verb}`,

@@ -14,7 +14,7 @@ export const raceHistoryStringsZh: HistoryStrings = {
     replicates: (_, n) => `同步 ${n.key(n.harmedKey)}`,
     session: () => 'etcd 租约',
     down: () => '宕机',
-    frozen: () => '冻结',
+    frozen: () => '暂停',
     fault({ says }, n) {
       switch (says[0]) {
         case 'fault.link-cut':
@@ -34,7 +34,7 @@ export const raceHistoryStringsZh: HistoryStrings = {
       }
     },
     splitting: ({ region }) => `正在分裂 Region ${region}`,
-    merging: ({ region, index }) => `Region ${region} 为合并冻结于日志 ${index}`,
+    merging: ({ region, index }) => `Region ${region} 自日志 ${index} 起合并中`,
     merged: ({ source, region }) => `已把 Region ${source} 并入 ${region}`,
     'no-replica': ({ region }) => `没有 Region ${region} 的副本`,
     snapshot: () => '快照尚未应用',

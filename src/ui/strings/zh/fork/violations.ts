@@ -71,5 +71,5 @@ export const violationStringsZh: ViolationTable<string, ForkFormatters> = {
   'ddl-once.piled-up': ([_id, _changefeed, verb, _table, _jobTs, target, times]) =>
     `超时之后，${verb} 在 ${target} 中排队了 ${times} 次，每一次都会被执行`,
   'merge-completeness.late-write': ([, region, key, , index, frozen], n) =>
-    `对 ${n.key(key)} 的写入在第 ${index} 条日志生效，尽管 Region ${region} 已在第 ${frozen} 条冻结`,
+    `对 ${n.key(key)} 的写入在第 ${index} 条日志生效，尽管 Region ${region} 已在第 ${frozen} 条执行 PrepareMerge`,
 };

@@ -50,7 +50,7 @@ export const lane: Strings['lane'] = {
   lost: '个键不一致，且无在途变更',
   calm: (words) => `checkpoint 落后 ${words}，属于正常。`,
   byYou: (moment) => `你在 ${moment} 的操作`,
-  byStory: (moment) => `故事在 ${moment} 的操作`,
+  byStory: (moment) => `场景在 ${moment} 的操作`,
   noCheckpoint: 'changefeed 还没有 checkpoint。',
   initialized: (done, all) => `${all} 个 Region 中 ${done} 个已初始化`,
   notCompared: '还没有可比对的内容。',

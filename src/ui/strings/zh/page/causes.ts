@@ -88,7 +88,7 @@ export const causes: Strings['causes'] = {
     leaving: 'Offline：PD 迁出副本',
     evicted: 'PD 驱逐其 leader',
     slow: (score) => `慢评分 ${score}/100`,
-    quota: (percent) => `CDC 配额已用 ${percent} %`,
+    quota: (percent) => `CDC 配额已用 ${percent}%`,
   },
   line: {
     storeLock: '等待所在 store 上最旧的锁',
@@ -101,7 +101,7 @@ export const causes: Strings['causes'] = {
   faults: {
     cut: (waiting) => (waiting === 0 ? '链路中断' : `链路中断 · ${waiting} 条等待`),
     waiting: (messages) => `${messages} 条消息在等待`,
-    lossy: (percent) => `丢包 ${percent} %`,
+    lossy: (percent) => `丢包 ${percent}%`,
     slowLink: (delay) => `链路变慢 +${delay}`,
     slowDisk: (delay) => `磁盘变慢 +${delay}`,
     refuses: (error) => `错误：${error}`,

@@ -19,7 +19,7 @@ export const compare: Strings['compare'] = {
     broadcast: (percent) =>
       percent === 0
         ? '每个可用区一份：此场景没有重复发送，无法节省流量'
-        : `每个可用区一份：跨区流量约减少 ${percent} %`,
+        : `每个可用区一份：跨区流量约减少 ${percent}%`,
     leader: 'leader 直接发给每个副本（TiKV 的现行做法）',
   },
   example: {
@@ -40,7 +40,7 @@ export const compare: Strings['compare'] = {
   afterEnd: (until, end) => `${until} 晚于运行的结束时刻 ${end}。`,
   until: '直到',
   nothing: '选择变体的改动，或运行一个示例：',
-  working: (percent) => `正在运行两组：${percent} %`,
+  working: (percent) => `正在运行两组：${percent}%`,
   violates: (ids) => `违反 ${ids}`,
   firstAt: (at, words) => `最早在 ${at}：${words}`,
 };

@@ -2,7 +2,7 @@ import type { Strings } from '../../index.ts';
 
 export const course: Strings['course'] = {
   title: '课程',
-  about: '先学基础，再看五个设计与各自替代方案的对比。数据来自模拟，使用快速定时器。',
+  about: '先学基础，再看五个设计与各自替代方案的对比。数据来自模拟，使用缩短的超时。',
   basics: {
     name: '基础',
     question: '三台服务器如何协同工作？',
@@ -13,7 +13,7 @@ export const course: Strings['course'] = {
   progress: (done, all) => `已完成 ${done} 步，共 ${all} 步`,
   next: (lesson) => `下一课：${lesson}`,
   finish: '完成课程',
-  finished: '你已学完全部六课。可以通过下面的故事深入了解。',
+  finished: '你已学完全部六课。可以通过下面的场景深入了解。',
   guess: '你的猜测',
   right: (option) => `答对了：“${option}”。`,
   wrong: (option, guess) => `不太对，答案是“${option}”。你选的是“${guess}”。`,

@@ -16,11 +16,11 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     replicaChanges: [
       '副本变更',
-      '添加、移除和迁移副本：先添加 learner，再进入并退出 Joint Consensus。移除 leader 副本之前会先迁移 leader。在开启了静默 Region 的故事中，空闲的 Region 会进入静默状态。',
+      '添加、移除和迁移副本：先添加 learner，再进入并退出 Joint Consensus。移除 leader 副本之前会先迁移 leader。在开启了静默 Region 的场景中，空闲的 Region 会进入静默状态。',
     ],
     followerReplication: [
       'Follower Replication',
-      'TiKV 未曾发布的一项提案，默认关闭，可由故事或手动开启。leader 向每个可用区只发送一份日志，再由 agent 在区内转发。快照可来自 leader、agent 或最近的 peer。专用 store 上的 learner 代表 TiFlash；这类 store 丢失后，PD 不会补充副本。',
+      'TiKV 未曾发布的一项提案，默认关闭，可由场景或手动开启。leader 向每个可用区只发送一份日志，再由 agent 在区内转发。快照可来自 leader、agent 或最近的 peer。专用 store 上的 learner 代表 TiFlash；这类 store 丢失后，PD 不会补充副本。',
     ],
     replicaReads: [
       'Follower Read 和 Stale Read',
@@ -40,11 +40,11 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     failures: [
       '故障',
-      '宕机后从已持久化的状态重启、进程暂停、链路断开、变慢或丢包、磁盘变慢或卡住，以及时钟偏移和漂移。',
+      '宕机后从已持久化的状态重启、进程暂停、网络分区、链路变慢或丢包、磁盘变慢或卡住，以及时钟偏移和漂移。',
     ],
     hlc: [
       '最初设计中的时间戳',
-      '在开启该设计的故事中，每个 store 有一个混合逻辑时钟，并通过 Region-Max-TS 保证 leader 切换前后的写入顺序。该最大值不包含已发布的 resolved ts。Raftide 增加了规则 R-HLC-RESOLVED 来弥补这一缺陷：store 在 Raft 消息中携带 resolved ts，且宕机后仍保留该值（不计开销）。',
+      '在开启该设计的场景中，每个 store 有一个混合逻辑时钟，并通过 Region-Max-TS 保证 leader 切换前后的写入顺序。该最大值不包含已发布的 resolved ts。Raftide 增加了规则 R-HLC-RESOLVED 来弥补这一缺陷：store 在 Raft 消息中携带 resolved ts，且宕机后仍保留该值（不计开销）。',
     ],
   },
   simplified: {
@@ -62,7 +62,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     pdAndEtcd: [
       'PD 和 etcd',
-      '每个 PD 成员内嵌一个 etcd 成员，与 Region 使用同一套 Raft 实现。各成员选出 leader，PD 在租约的保护下把所有状态保存到 etcd。客户端同一时刻只连接一个 etcd 成员，etcd 不压缩日志。在较早的故事和有相应配置的场景中，etcd 是一个独立节点，因此可以分别对 PD 和 etcd 注入故障。',
+      '每个 PD 成员内嵌一个 etcd 成员，与 Region 使用同一套 Raft 实现。各成员选出 leader，PD 在租约的保护下把所有状态保存到 etcd。客户端同一时刻只连接一个 etcd 成员，etcd 不压缩日志。在较早的场景和有相应配置的场景中，etcd 是一个独立节点，因此可以分别对 PD 和 etcd 注入故障。',
     ],
     rocksdb: [
       'RocksDB',
@@ -81,7 +81,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
       'store 的事件流有内存配额，指定了 sink URI 的 changefeed 的 sorter 也有。写入下游集群的 changefeed，其 sorter 不会产生反压。',
     ],
     cpuTime: ['CPU 时间', '只有轮询、apply 和 CDC endpoint 消耗时间，其他操作都瞬间完成。'],
-    timeScales: ['时间尺度', '为便于观察，故事可能缩短选举超时、租约等较长的定时器，并会注明。'],
+    timeScales: ['时间尺度', '为便于观察，场景可能缩短选举超时、租约等较长的超时，并会注明。'],
     sink: ['Sink', '与客户端一样通过 RawKV 协议写入下游集群，每批的条数和字节数都有上限。'],
     sizes: ['数据大小', '磁盘和网络开销按 value 的完整字节数计算，但实际保存的内容很短。'],
     transactions: [
@@ -90,7 +90,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     garbageCollection: [
       '垃圾回收（GC）',
-      '推进 GC safe point 的 worker 运行在 PD leader 中，遵守 GC life time 以及各服务的 safe point 及其 TTL。遇到旧锁时会等待，而真实的 worker 会清理锁。store 得知新的 GC safe point 后立即清理旧版本，不等待 compaction。客户端会阻止 GC safe point 越过运行中的事务；如果无法连接 PD，这些事务会报 9006 错误。该错误在这里由 store 发现，在真实系统中由客户端发现。GC life time 默认为 10 分钟，部分故事会缩短。',
+      '推进 GC safe point 的 worker 运行在 PD leader 中，遵守 GC life time 以及各服务的 safe point 及其 TTL。遇到旧锁时会等待，而真实的 worker 会清理锁。store 得知新的 GC safe point 后立即清理旧版本，不等待 compaction。客户端会阻止 GC safe point 越过运行中的事务；如果无法连接 PD，这些事务会报 9006 错误。该错误在这里由 store 发现，在真实系统中由客户端发现。GC life time 默认为 10 分钟，部分场景会缩短。',
     ],
     transactionsDownstream: [
       '下游事务',
@@ -98,7 +98,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     balancing: [
       '负载均衡',
-      'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）和检查器（放置规则、合并、Joint Consensus）采用真实的容忍度和限额，大多默认关闭，可由故事或手动开启。新建的场景会驱逐慢 store 上的 leader。不支持 witness，也不合并带有 learner 的 Region。',
+      'PD 的调度器（balance-leader、balance-region、hot-region、evict-slow-store）和检查器（放置规则、合并、Joint Consensus）采用真实的容忍度和限额，大多默认关闭，可由场景或手动开启。新建的场景会驱逐慢 store 上的 leader。不支持 witness，也不合并带有 learner 的 Region。',
     ],
     yourOwnCluster: [
       '你的集群',
@@ -114,7 +114,7 @@ export const fidelityNotes: Strings['fidelityNotes'] = {
     ],
     disasterRecovery: [
       '容灾',
-      'syncpoint、redo log 和 flashback 参照 TiCDC 和 TiKV，undo 参照一项未发布的提案。多数故事用两个 span 代表两张表。故事中每 2 秒写入一个 syncpoint，而 TiCDC 的最小间隔是 30 秒。flashback 只能回到最近 8 个 syncpoint 之一。恢复时间是在只有 10 个账户的数据量下得到的。',
+      'syncpoint、redo log 和 flashback 参照 TiCDC 和 TiKV，undo 参照一项未发布的提案。多数场景用两个 span 代表两张表。场景中每 2 秒写入一个 syncpoint，而 TiCDC 的最小间隔是 30 秒。flashback 只能回到最近 8 个 syncpoint 之一。恢复时间是在只有 10 个账户的数据量下得到的。',
     ],
     backupAndRestore: [
       '备份与恢复',

@@ -127,7 +127,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
     '该时间戳及之前的变更都已写入下游集群。checkpoint 不会回退，也不会超过 resolved ts。在物化视图中，checkpoint 指视图在某个 barrier 处提交的状态。',
   'checkpoint-lag':
     'checkpoint 或 resolved ts 落后的时长，即 PD 的当前时间减去该时间戳的物理时间。checkpoint 的延迟也称同步延迟。',
-  rpo: '恢复点目标，指上游集群此刻发生灾难时，会丢失最近多长时间的数据。其值等于同步延迟。',
+  rpo: '恢复点目标，指上游集群此刻发生灾难时，会丢失最近多长时间的数据。只有 changefeed 时，其值为同步延迟；回滚到 syncpoint 时，为最近一个 syncpoint 距今的时长；应用 redo log 时，为 redo log 的 resolved ts 距今的时长。',
   rto: '恢复时间目标。这里指从灾难发生，到客户端在下游集群成功提交事务所需的时间。',
   syncpoint:
     '一个上游时间戳和一个下游时间戳，两个集群在各自时间戳上的快照一致。changefeed 把这些对应关系写入下游，构成 TSO map。',
@@ -148,7 +148,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
     '一种容灾恢复方式：在 store 内部把下游集群回退到某个 syncpoint。每个 Region 先停止服务，再把旧值写成新版本。前提是 GC 尚未越过该 syncpoint。',
   switchover: '按计划把应用迁到下游集群。写入先暂停，等 changefeed 同步完所有变更后再恢复，因此不丢数据。',
   deadlock: '多个事务循环等待彼此的锁，谁都无法继续。死锁检测器发现循环后，会让形成循环的那个请求失败。',
-  tide: 'Raftide 把各 Region 的 resolved ts 画成 key 轴上的水位，越低表示越旧。水位越过之前，一次写入显示为空心。',
+  tide: '集群图把各 Region 的 resolved ts 画成 key 轴上的水位，越低表示越旧。水位越过之前，一次写入显示为空心。',
   p99: '第 99 百分位数：100 次测量中有 99 次不超过该值。它能反映中位数掩盖的慢请求。',
   'materialized-view': '保存下来的查询结果，由流式数据库根据每条变更增量更新。',
   barrier:

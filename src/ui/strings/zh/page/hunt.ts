@@ -8,7 +8,7 @@ export const hunt: Strings['hunt'] = {
   stop: '停止',
   huntOn: '继续搜索',
   watchKnown: '观看对应的反例',
-  known: '本次搜索未使用该规则的演示故事，而该故事能稳定复现故障。',
+  known: '本次搜索未使用该规则的演示场景，而该场景能稳定复现故障。',
   watch: '观看出错过程',
   sentence: {
     hunting: marked`正在尝试随机故障，[[|直到某次运行出错]]。`,
@@ -63,19 +63,19 @@ export const hunt: Strings['hunt'] = {
     control: '开启规则后，同样的步骤不会造成损害。',
   },
   harm: {
-    name: '会造成危害吗？',
+    name: '会影响客户端吗？',
     hunting: (count) => `正在寻找客户端或下游能够察觉的运行：已运行 ${count} 次。`,
-    stopped: (count) => `对危害的寻找在 ${count} 次运行后停止。`,
-    none: (count) => `${count} 次运行中没有发现客户端或下游能够察觉的危害。这并不能证明什么。`,
+    stopped: (count) => `对客户端可见异常的搜索在 ${count} 次运行后停止。`,
+    none: (count) => `${count} 次运行中没有发现客户端或下游能够察觉的异常。这并不能证明什么。`,
     found: (steps, moment) => `会。在另一次 ${steps} 步的运行中，客户端或下游在 ${moment} 能够察觉。`,
-    watch: '观看危害',
+    watch: '观看异常',
   },
   futures: {
     name: '从何时起已无法避免？',
     note: (count) => `从每个时刻起，用不同的随机数运行 ${count} 个分支。这是证据，不是证明。`,
     healed: '每个分支都保留修复步骤，并且必须恢复。',
     waiting: '某次运行出错并精简之后，各个分支会显示在这里。',
-    afterHarm: '寻找危害结束之后，各个分支会显示在这里。',
+    afterHarm: '异常搜索结束之后，各个分支会显示在这里。',
     stopped: '还没有运行各个分支就已停止。',
     later: '之后的步骤',
     laters: { dropped: '去掉', kept: '保留' },
@@ -87,7 +87,7 @@ export const hunt: Strings['hunt'] = {
   marks: {
     name: '搜索覆盖了多少？',
     note: (judged, all, reached, marks) =>
-      `${all} 次运行中 ${judged} 次完整判定，${marks} 个覆盖点中到达 ${reached} 个。`,
+      `${all} 次运行中 ${judged} 次完整检查，${marks} 个覆盖点中到达 ${reached} 个。`,
     hint: '覆盖点是代码中的一种罕见情况或一个上限。只要有运行到达它，对应的方块就会填满。',
     mark: (id, count) => `${id}：${count === 0 ? '未到达' : `${count} 次运行到达`}`,
     missed: '未到达',

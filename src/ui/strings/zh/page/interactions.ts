@@ -96,7 +96,7 @@ export const shortage: Strings['shortage'] = {
   lasts: (count) => `仍有 ${count} 个 Region 缺副本。`,
   ended: (time) => `副本丢失 ${time} 后，所有 Region 补齐了副本。`,
   endedWithLittleData: (time, isStoreLimit) =>
-    `副本丢失 ${time} 后，所有 Region 补齐了副本；这里数据量很小，${isStoreLimit ? '而不超过 1 MiB 的 Region 不占用 store limit' : '耗时主要取决于 PD 的计时器和限速'}。`,
+    `副本丢失 ${time} 后，所有 Region 补齐了副本；这里数据量很小，${isStoreLimit ? '而不超过 1 MiB 的 Region 不占用 store limit' : '耗时主要取决于 PD 的超时和限速'}。`,
 };
 
 export const balance: Strings['balance'] = {

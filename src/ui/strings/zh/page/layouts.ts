@@ -1,7 +1,7 @@
 import type { Strings } from '../../index.ts';
 
 export const layouts: Strings['layouts'] = {
-  open: '在部署方案中打开',
+  open: '在拓扑中打开',
   presets: {
     'three-zones': '同城三可用区',
     'two-cities-2-1': '两地，2-1',
@@ -28,8 +28,8 @@ export const layouts: Strings['layouts'] = {
     intro: '粘贴的内容不包含可用区之间的距离。不填写则视为都在同一个城市。',
     roundTrip: (a, b) => `${a} 与 ${b} 之间的往返时间（ms）`,
   },
-  cannotRun: (why) => `这个方案无法运行：${why}。`,
-  ownTimers: (settings) => `自定义定时器：${settings}。`,
+  cannotRun: (why) => `这个拓扑无法运行：${why}。`,
+  ownTimers: (settings) => `自定义超时：${settings}。`,
   dropped: (paths) => `这里不使用：${paths}。`,
   progress: (done, all) => `已运行 ${done}/${all} 次`,
   stopped: (done, all) => `已停止，完成了 ${done}/${all} 次运行。`,
@@ -143,7 +143,7 @@ export const layouts: Strings['layouts'] = {
     running: (title) => `正在对${title}试遍每种故障…`,
     violated: (title) => `${title}中有检查未通过，数据不可信。`,
     noWrites: (title) => `${title}即使在平时也没有写入得到响应。`,
-    none: '这些方案都无法运行。',
+    none: '这些拓扑都无法运行。',
   },
   key: '每条曲线是 70 s 内最慢的 Region 的写入耗时；斜线表示有 Region 无法写入。点击单元格可以观看它的运行。',
   modelled: (failures, seeds, hasOwnTimers) =>

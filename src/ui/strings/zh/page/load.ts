@@ -8,7 +8,7 @@ const TRENDS = {
   level: ['', ''],
 } as const;
 
-const percent = (share: number) => `${Math.round(100 * share)} %`;
+const percent = (share: number) => `${Math.round(100 * share)}%`;
 
 export const load: Strings['load'] = {
   title: '负载',

@@ -15,7 +15,7 @@ export const map: Strings['map'] = {
   linkBetween: (a, b) => `链路 ${a} – ${b}`,
   linkCut: '已断开',
   linkSlow: (words) => `慢 ${words}`,
-  linkLossy: (percent) => `丢失 ${percent} %`,
+  linkLossy: (percent) => `丢失 ${percent}%`,
   linkBill: (usd) => `$${usd}/月`,
   linkCarries: (perS, messages) => `最近一秒：${perS}，${messages} 条消息`,
   acked: (acked, total) => `${acked} / ${total} 已确认`,

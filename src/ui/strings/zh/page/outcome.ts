@@ -4,7 +4,7 @@ import { bytes, formatCount } from '../../format.ts';
 
 export const outcome: Strings['outcome'] = {
   title: '这次运行的结果',
-  results: { broken: '违反保证', degraded: '已降级', unjudged: '未判定' },
+  results: { broken: '违反不变量', degraded: '已降级', unjudged: '未检查' },
   ok: (judged) => `正常 · ${judged} 项检查通过`,
   waiting: {
     'waiter.writes': '写入在等待',
@@ -20,18 +20,18 @@ export const outcome: Strings['outcome'] = {
     reads: '读',
     delivery: '同步',
     waiting: '等待',
-    notJudged: '未判定',
+    notJudged: '未检查',
     commands: '命令',
   },
   held: (judged) => (judged === 0 ? '还没有检查得出结论。' : `${judged} 项检查全部通过。`),
   possibleCause: (time, command) => `可能的原因（${time}）：${command}。`,
   violated: (title) => `未通过：${title}。`,
   unnoticed: '客户端和下游都没有察觉。',
-  withoutService: (ms, ofMs) => `${formatRoundedMs(ofMs)} 中有 ${formatRoundedMs(ms)} 服务中断。`,
+  withoutService: (ms, ofMs) => `${formatRoundedMs(ofMs)} 中有 ${formatRoundedMs(ms)} 写入不可用。`,
   noDelivery: '没有正在运行的 changefeed 或视图。',
   allJudged: '没有遗漏。',
   troubles: {
-    broken: '此前已违反了一项保证。',
+    broken: '此前已违反了一个不变量。',
     clientStopped: (sinceMs) => `一个客户端从 ${formatRoundedMs(sinceMs)} 起已停止。`,
     stalled: (sinceMs, isAll) => `${isAll ? '写入' : '部分写入'}从 ${formatRoundedMs(sinceMs)} 起中断。`,
     locked: (key, sinceMs) => `有写入从 ${formatRoundedMs(sinceMs)} 起等待“${key}”上的锁。`,
@@ -45,12 +45,12 @@ export const outcome: Strings['outcome'] = {
   atRest: '已静止：没有未完成的请求或变更。',
   notAtRest: '集群尚未稳定，结果仍可能变化。',
   toChecks: '查看各项检查',
-  gap: '服务中断',
+  gap: '写入不可用',
   lockWait: '等待锁',
 };
 
 export const difference: Strings['difference'] = {
-  withoutService: (ms, otherMs) => `服务中断 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
+  withoutService: (ms, otherMs) => `写入不可用 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
   failedWrites: (failed, other) => `${formatCount(failed)} 次写入失败，而不是 ${formatCount(other)} 次`,
   usualLatency: (ms, otherMs) => `写入通常耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
   latency: (ms, otherMs) => `写入平均耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,

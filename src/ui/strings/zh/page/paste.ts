@@ -19,7 +19,7 @@ export const paste: Strings['paste'] = {
   run: '运行此集群',
   simulation: '在模拟中',
   keepNames: '保留真实的可用区名称和 key（链接中也保留）',
-  stories: '类似的故事：',
+  stories: '类似的场景：',
   regions: (count) => `${count} 个 Region`,
   stores: (count) => `${count} 个 store`,
   pairs: '最坏的组合',

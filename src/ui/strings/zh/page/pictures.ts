@@ -74,7 +74,7 @@ export const pictures: Strings['pictures'] = {
       prepares: '准备中',
       writes: '写入',
       stops: '仍在写入',
-      frozen: '已冻结',
+      frozen: '已暂停',
       orphan: '无人写入',
     },
     idle: '空闲',

@@ -6,7 +6,7 @@ const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
   'store-killed': { title: '一个 store 被强制终止', published: '约 15 s 没有 I/O' },
   'leader-transfer': { title: '迁移一个 leader', published: '选举用时 1 ms 和 9 ms' },
   'follower-read': { title: 'Follower Read，到 PD 和 leader 的往返为 100 ms', published: '200 ms' },
-  'follower-replication': { title: '向两个远端副本做 Follower 复制', published: '原型中跨城消息减为 50 %' },
+  'follower-replication': { title: '向两个远端副本做 Follower 复制', published: '原型中跨城消息减为 50%' },
   'lag-at-rest': { title: '没有故障时的 changefeed', published: 'TPC-C 下延迟低于 3 s' },
   'rolling-restart': { title: '滚动重启各 store', published: '10 万个 Region，延迟低于 10 s' },
   'owner-killed': { title: 'TiCDC 的 owner 被强制终止', published: '宣称 15 s 内恢复' },

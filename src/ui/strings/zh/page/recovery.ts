@@ -2,7 +2,7 @@ import type { Strings } from '../../index.ts';
 
 export const recovery: Strings['recovery'] = {
   noSecond: '这次运行没有可供恢复的下游集群。',
-  openStory: '打开一个有 syncpoint 与 redo log 的故事',
+  openStory: '打开一个有 syncpoint 与 redo log 的场景',
   working: '正在计算未发生灾难时的运行……',
   ifLost: (moment) => `如果上游在 ${moment} 丢失`,
   drag: '沿时间轴拖动灾难标记。曲线表示各恢复方式会丢失多少最新数据（RPO）。',

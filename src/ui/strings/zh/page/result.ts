@@ -10,7 +10,7 @@ export const result: Strings['result'] = {
   alone: (clause) => `${clause}。`,
   and: (first, second) => `${first}，${second}`,
   held: (checks, guard) => `适用的 ${checks} 项检查全部通过${guard === null ? '' : `，包括“${guard}”`}`,
-  degraded: (guard) => `没有违反任何保证${guard === null ? '' : `（“${guard}”通过）`}，但运行已降级`,
+  degraded: (guard) => `没有违反任何不变量${guard === null ? '' : `（“${guard}”通过）`}，但运行已降级`,
   placement: ({ regions, regionsAtFirst, stores, zones, replicas, leaders }) =>
     `结束时有 ${regions} 个 Region${regions === regionsAtFirst ? '' : `（起初 ${regionsAtFirst} 个）`}，分布在 ${zones} 个可用区的 ${stores} 个 store 上${regions > 2 ? `；每个 store 有 ${[...new Set(replicas)].join(' 到 ')} 个副本、${[...new Set(leaders)].join(' 到 ')} 个 leader` : ''}。`,
   withCaveat: '检查全部通过，但请留意上方的警告',

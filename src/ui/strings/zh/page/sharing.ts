@@ -2,7 +2,7 @@ import type { Strings } from '../../index.ts';
 
 export const sharing: Strings['sharing'] = {
   embedView: '嵌入框显示的内容',
-  views: { story: '整个故事', map: '可用区与 capture', tide: '水位图', sorter: 'Sorter', latency: '图表' },
+  views: { story: '整个场景', map: '可用区与 capture', tide: '水位图', sorter: 'Sorter', latency: '图表' },
   title: '分享',
   simulated: '模拟结果',
   intro: (release) => `链接带有版本号 ${release}，用该版本打开可原样重放。其他版本会提示结果可能不同。`,
@@ -21,7 +21,7 @@ export const sharing: Strings['sharing'] = {
   saveOneFile: '保存为一个 HTML 文件',
   making: '请稍候……',
   embed: '嵌入别的页面',
-  embedWords: '嵌入所选视图和时间轴，宿主页面可以通过消息控制。',
+  embedWords: '嵌入所选视图和播放条，宿主页面可以通过消息控制。',
   copySnippet: '复制代码片段',
   snippetCopied: '已复制，请粘贴到网页的 HTML 中。',
   clipboard: '浏览器不允许复制；请选中文字自行复制。',
@@ -29,7 +29,7 @@ export const sharing: Strings['sharing'] = {
   pictureWords: '各面板的当前画面。',
   save: (pane, format) => `把${pane}存为 ${format}`,
   film: '视频',
-  filmWords: '按当前速度（含慢动作）逐帧渲染故事画面，保存为 WebM。',
+  filmWords: '按当前速度（含慢动作）逐帧渲染场景画面，保存为 WebM。',
   from: '从',
   to: '到',
   record: '录制',

@@ -4,7 +4,7 @@ export const app: Strings['app'] = {
   name: 'Raftide',
   tagline: 'TiKV 与 TiCDC 模拟器',
   pageTitle: (story) => (story === '' ? 'Raftide' : `${story} · Raftide`),
-  home: 'Raftide，全部故事',
+  home: 'Raftide，全部场景',
   loading: '正在搭建集群 …',
   working: '正在重放 …',
 };
@@ -31,7 +31,7 @@ export const header: Strings['header'] = {
   huntHere: '在这个场景中搜索故障',
   backToHunt: '回到故障搜索',
   inspect: '你的集群',
-  layouts: '部署方案',
+  layouts: '拓扑',
   destinations: '更多内容',
   builder: '搭建集群',
   editScenario: '编辑这个场景',
@@ -76,7 +76,7 @@ export const link: Strings['link'] = {
 
 export const errors: Strings['errors'] = {
   engineStopped: '引擎已停止',
-  badLink: (why) => `无法打开链接：${why.replace(/^link: /, '')}。现在显示默认故事。`,
+  badLink: (why) => `无法打开链接：${why.replace(/^link: /, '')}。现在显示默认场景。`,
   clipboard: '浏览器不允许复制，请手动复制链接：',
   troubles: {
     bug: {
@@ -112,5 +112,5 @@ export const errors: Strings['errors'] = {
   notKept: '浏览器没有空间保存这次运行。离开前请在“分享”中存为文件。',
   stepsLost: '运行已恢复，但浏览器没有保留可供撤销和重做的步骤。',
   notReady: '尚未加载任何场景',
-  unknownSpec: '应为故事 id、链接或场景文档',
+  unknownSpec: '应为场景 id、链接或场景文档',
 };

@@ -29,7 +29,7 @@ export const sideEffects: Strings['sideEffects'] = {
     'load.threads': '线程数',
     'load.reads': '读比例',
     'config.net.crossClusterUs': '到下游的往返时延',
-    'config.reads': '读相关的定时器',
+    'config.reads': '读相关的超时',
     'cluster.deputy': '接替 leader 的城市',
     'cluster.priorities': 'PD 的优先级',
     'cluster.regionCount': 'Region 数',

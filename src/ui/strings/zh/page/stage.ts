@@ -17,7 +17,7 @@ const MESSAGE_LABELS: Readonly<Record<string, string>> = {
 };
 
 export const stageStringsZh: TranslationOf<typeof english> = {
-  screen: '故事',
+  screen: '场景',
   fullScreen: '全屏',
   captions: '字幕',
   caption: (index, words) => `字幕 ${index}：${words}`,
@@ -120,7 +120,6 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     lost: '丢失',
     missing: '缺少',
     failed: '失败',
-    now: '现在',
     noWrites: '没有写入',
     testWrite: (action, us) => `${action}，测试写入：${briefDuration(us)}`,
     thisWrite: (us) => `这次写入：${briefDuration(us)}`,
@@ -131,7 +130,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
       if (isMine) return '不做你的操作时';
       return isDeath ? '不宕机时' : '未发生时';
     },
-    timeline: '时间轴',
+    timeline: '播放条',
     described: (moment, medianUs) =>
       medianUs === null ? moment : `${moment}；写入延迟中位数 ${briefDuration(medianUs)}`,
   },
@@ -190,7 +189,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
       flashback: '闪回',
       'kill-agent': '终止 agent',
       'restart-store': '重启 store',
-      'cut-agent': '断开链路',
+      'cut-agent': '网络分区',
       'add-capture': '添加 capture',
       'move-span': '迁移 span',
       'move-table': '迁移表',

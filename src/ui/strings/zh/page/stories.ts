@@ -1,25 +1,25 @@
 import type { Strings } from '../../index.ts';
 
 export const stories: Strings['stories'] = {
-  title: '讲解与故事',
+  title: '讲解与场景',
   current: '当前',
-  search: '查找故事',
+  search: '查找场景',
   variations: '变体',
   topics: '主题',
   bugs: '真实缺陷',
   aboutBugs:
-    'TiKV、PD、TiCDC、TiKV-CDC 和 etcd 已公开报告的缺陷。打开后直接显示出错的运行；最后几个则播放各自的故事。',
-  found: (count) => `${count} 个故事`,
-  none: '没有匹配的故事。',
+    'TiKV、PD、TiCDC、TiKV-CDC 和 etcd 已公开报告的缺陷。打开后直接显示出错的运行；最后几个则播放各自的场景。',
+  found: (count) => `${count} 个场景`,
+  none: '没有匹配的场景。',
   placeholder: (count, hasExamples) =>
-    `搜索 ${count} 个故事${hasExamples ? '：HLC、RPO、MsgBroadcast、tikv#12573 …' : ''}`,
-  some: '没有完全匹配的故事，以下是部分匹配的结果。',
-  action: (id) => `另有操作 ${id}，可在故事中通过“查找操作”试用。`,
+    `搜索 ${count} 个场景${hasExamples ? '：HLC、RPO、MsgBroadcast、tikv#12573 …' : ''}`,
+  some: '没有完全匹配的场景，以下是部分匹配的结果。',
+  action: (id) => `另有操作 ${id}，可在场景中通过“查找操作”试用。`,
   bestFirst: '按相关度排序。',
   fiveDesigns: '五个设计',
-  itsStories: '相关故事',
-  storiesOf: (design) => `相关故事：${design}`,
-  inOrder: '相关故事，按建议的观看顺序排列。',
+  itsStories: '相关场景',
+  storiesOf: (design) => `相关场景：${design}`,
+  inOrder: '相关场景，按建议的观看顺序排列。',
   source: (name) => name.replace('’s talk', ' 的演讲'),
   designs: {
     'rawkv-cdc': {
@@ -105,7 +105,7 @@ export const author: Strings['author'] = {
   ofRegion: (region) => `，Region ${region}`,
   ofProcess: (process) => `，${process}`,
   events: {
-    'check.violated': '违反保证',
+    'check.violated': '违反不变量',
     'command.applied': '命令',
     'fault.began': '故障',
     'fault.healed': '故障解除',
@@ -113,8 +113,8 @@ export const author: Strings['author'] = {
     'pd.elected': 'PD 选举',
     'pd.store-state': 'store 状态变化',
     'process.crashed': '宕机',
-    'process.paused': '冻结',
-    'process.resumed': '解除冻结',
+    'process.paused': '暂停',
+    'process.resumed': '恢复运行',
     'process.started': '启动',
     'raft.role-changed': '角色变化',
     'region.merge-committed': '合并',
@@ -156,5 +156,5 @@ export const author: Strings['author'] = {
   longText: (length, most) => `请缩短到 ${most} 个字符以内，现在有 ${length} 个。`,
   longCaption: (length, most) => `字幕最多 ${most} 个字符，这条有 ${length} 个。`,
   emptyCaption: '字幕不能为空。',
-  emptyTitle: '故事需要标题。',
+  emptyTitle: '场景需要标题。',
 };

@@ -33,8 +33,8 @@ export const timeline: Strings['timeline'] = {
   noCommand: '这条命令已不存在。',
   help: '怎么办才好？',
   tryElse: '退回，换一个操作',
-  tryElseHint: '回到操作的那一刻，并把它保留为一次尝试以便比较',
-  triesFull: (count) => `最多保留 ${count} 次尝试。请先移除一个。`,
+  tryElseHint: '回到操作的那一刻，并把它保留为一项缓解措施以便比较',
+  triesFull: (count) => `最多保留 ${count} 项缓解措施。请先移除一个。`,
   edit: { action: '操作', at: '时刻', save: '保存', remove: '删除', cancel: '取消' },
 };
 

@@ -37,7 +37,7 @@ export const tradeOff: Strings['tradeOff'] = {
   longer: '运行时长加倍',
   notMeasured: '这些运行未测量该指标',
   badLink: (error) => `已忽略链接中的权衡参数：${error}`,
-  head: (isFast) => `单个种子，${isFast ? '快速' : '生产'}定时器`,
+  head: (isFast) => `单个种子，${isFast ? '缩短的' : '生产环境'}超时`,
   opening: (setting, value) => `${setting} 为 ${value} 时`,
   running: (opening) => `正在计算 ${opening}的结果……`,
   bad: (opening, ending, why) => `${opening}，运行${ending}。${why}`,
@@ -52,9 +52,9 @@ export const tradeOff: Strings['tradeOff'] = {
     unfinished: '过早结束',
     degraded: '出现降级',
   },
-  statuses: { broken: '违反保证', unjudged: '无法判定', unfinished: '未完成', degraded: '降级', ok: '' },
+  statuses: { broken: '违反不变量', unjudged: '无法检查', unfinished: '未完成', degraded: '降级', ok: '' },
   notes: {
-    violated: (checks) => `违反保证：${checks}。`,
+    violated: (checks) => `违反不变量：${checks}。`,
     crashed: (error) => `运行未能完成：${error}。`,
     defaultDelay: (value) => `${value} 是默认值；没有 RawKV 数据时，RawKV 的默认延迟不生效。`,
     shortRun: (id) => `${progressOf(id)}还没走完一个周期，测到的延迟只反映运行时长。`,
@@ -81,7 +81,7 @@ export const tradeOff: Strings['tradeOff'] = {
     writeP99Ms: '写入延迟 p99',
     readP50Ms: '读取延迟中位数',
     readP99Ms: '读取延迟 p99',
-    withoutServiceMs: '服务中断时长',
+    withoutServiceMs: '写入不可用时长',
     medianLagMs: '同步延迟中位数',
     worstLagMs: '最大同步延迟',
     sessionsLost: '会话丢失次数',
@@ -168,7 +168,7 @@ export const tradeOff: Strings['tradeOff'] = {
       setting: '选举超时',
       opening: (value) => `选举超时为 ${value} 时`,
       says: (opening, outage, traffic) =>
-        `${opening}，store 宕机使服务中断 ${outage.own}。算上心跳，每次写入产生 ${traffic.own} 跨区流量。`,
+        `${opening}，store 宕机使写入不可用 ${outage.own}。算上心跳，每次写入产生 ${traffic.own} 跨区流量。`,
     },
   },
 };

@@ -132,5 +132,5 @@ export function violationClause(
   guarantee: string,
   key: (key: string) => string,
 ): string {
-  return matchViolation(VIOLATION_CLAUSES, statement, key) ?? marked`这项保证不再成立：[[|${guarantee}]]。`;
+  return matchViolation(VIOLATION_CLAUSES, statement, key) ?? marked`这个不变量不再成立：[[|${guarantee}]]。`;
 }
