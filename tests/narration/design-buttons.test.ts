@@ -131,7 +131,7 @@ async function expectOneFigure(tab: TestTab): Promise<void> {
   )
     return;
   const { cursor } = tab.state;
-  expect(sentenceOf(tab)).toContain(`until ${secondsWithTenths(closedAt)}`);
+  expect(sentenceOf(tab)).toContain(`up to the ${secondsWithTenths(closedAt)} mark`);
   await tab.controller.seek(closedAt);
   await tab.controller.idle();
   const sentence = sentenceOf(tab);
@@ -343,7 +343,7 @@ test.each([
     1_500,
     /Lag (did not increase|barely changed)/,
   ],
-  ['fr-vs-leader', ['kill-agent', 'kill-agent', 'cut-agent'], 600, /^You cut .*Cross-AZ traffic/],
+  ['fr-vs-leader', ['kill-agent', 'kill-agent', 'cut-agent'], 600, /^You partitioned .*Cross-AZ traffic/],
 ] as const)(
   'in %s, the sentence about the last of several clicks agrees with the table',
   async (story, ids, ms, words) => {

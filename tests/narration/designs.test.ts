@@ -258,7 +258,7 @@ test('steps and sentences name a compute node as its button does', () => {
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, 'kill-node')).toBe(true);
   engine.advance(engine.at + US_PER_S);
-  expect(narrateRun(engine, story).steps[0]?.words).toBe('node 2 dies');
+  expect(narrateRun(engine, story).steps[0]?.words).toBe('node 2 crashes');
   engine.advance(engine.at + 6 * US_PER_S);
   expect(press(engine, 'query')).toBe(true);
   engine.advance(engine.at + US_PER_S);

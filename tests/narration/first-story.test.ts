@@ -167,7 +167,7 @@ describe('a visitor who leaves the script', () => {
 
   it('is told of a zone by the kind of its fault, whatever the id', () => {
     expect(visit(SCENARIO, [3, 'fault id=mine fault=partition-az az=az-2'])(3.2).plain).toMatch(
-      /^You cut off AZ 2\./,
+      /^You isolated AZ 2\./,
     );
   });
 

@@ -159,7 +159,7 @@ test('views that fell behind are told with their worst age', () => {
 });
 
 test.each([
-  ['partition-az az=az-2', 'cut off AZ 2', 'reconnected AZ 2'],
+  ['partition-az az=az-2', 'isolated AZ 2', 'reconnected AZ 2'],
   ['cut-link from=az:az-1 to=az:az-2', 'partitioned AZ 1 from AZ 2', 'healed the link between AZ 1 and AZ 2'],
   [
     'slow-disk process=r-store-101',

@@ -87,7 +87,7 @@ test('a key or a value that looks like a server or a workload’s key is not ren
   expect(headline).toContain('returns “aa-t000k0000” instead of “capture-a”');
   expect(cards).toContain('reads store-2 and gets “aa-t000k0000”. The response is from store 1.');
   expect(marks).toContain('write of store-2: OK');
-  expect(origin).toContain('The read of store-2 finds “aa-t000k0000”, although “capture-a” was');
+  expect(origin).toContain('The read of store-2 returns “aa-t000k0000”, although “capture-a” was');
 });
 
 test('a long key gets a letter, and only a note has its beginning', () => {
