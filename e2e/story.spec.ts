@@ -33,7 +33,7 @@ freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' 
   await expect(page.getByText(/^\d writes? waiting$/)).toHaveCount(2);
   await seek(page, '6.5s');
   await expect(page.locator('.stage-pill')).toHaveCount(0);
-  await expect(caption(page)).toContainText('Six writes waited, the slowest 1.3 s.');
+  await expect(caption(page)).toContainText('Six writes stalled, the slowest for 1.3 s.');
   await expect(page.getByRole('row', { name: /^Stalled writes 6 none$/ })).toBeVisible();
   await page.keyboard.press('ArrowLeft');
   await expect(caption(page)).toContainText('two votes of three');

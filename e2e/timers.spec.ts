@@ -3,11 +3,11 @@ import { chooseInTimers, expect, momentOf, open, test } from './helpers.ts';
 test('the switch runs the story again on production timers, and brings it back', async ({ page }) => {
   await open(page, '#/a-store-dies?t=6.3s');
   const sentence = page.locator('[data-caption]');
-  await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest 1\.3 s/);
+  await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest for 1\.3 s/);
   const fast = await momentOf(page);
 
   await chooseInTimers(page, 'Production');
-  await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest 10\.6 s/, { timeout: 60_000 });
+  await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest for 10\.6 s/, { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(63_000_000);
   await expect(page.locator('.stage-span')).toHaveText([
     /^replicates/,
@@ -22,7 +22,7 @@ test('the switch runs the story again on production timers, and brings it back',
   );
 
   await chooseInTimers(page, 'Shortened');
-  await expect(sentence).toHaveText(/the slowest 1\.3 s/);
+  await expect(sentence).toHaveText(/the slowest for 1\.3 s/);
   expect(await momentOf(page)).toEqual(fast);
 });
 

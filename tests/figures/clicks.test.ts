@@ -67,7 +67,7 @@ test('the last of several clicks keeps its own steps', () => {
     /^capture B crashes, its lease expires, capture A is the owner, capture A scans/,
   );
   expect(stepsOf(FIRST, 3.6, '1.5s kill process=capture-b', '2s kill process=store-3')).toMatch(
-    /^store 3 dies, store \d times out/,
+    /^store 3 crashes, store \d times out/,
   );
 });
 

@@ -43,10 +43,7 @@ function atEnd(design: PublishedDesignId): DesignComparison {
 }
 
 const RESULTS: readonly [PublishedDesignId, RegExp][] = [
-  [
-    'rawkv-cdc',
-    /^With CDC, .* without, .* meets the goal of under 10\s%\. .*CPU costs are assumed.* 16\.5\s%/,
-  ],
+  ['rawkv-cdc', /^With CDC, .* without, .* meets the goal of under 10%\. .*CPU costs are assumed.* 16\.5%/],
   [
     'ticdc',
     /^Lag peaked at [34]\.\d s, and was back to normal after .* with no fault, the peak is [01]\.\d s\.$/,

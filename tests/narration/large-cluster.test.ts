@@ -69,7 +69,7 @@ test.each(['killAz az=az-2', 'fault id=cut fault=partition-az az=az-2'])(
       ({ words }) => words,
     );
     expect(labels.filter((words) => /store [25]|capture B/.test(words))).toEqual([]);
-    expect(labels.join()).toMatch(/zone 2 is (down|cut off)/);
+    expect(labels.join()).toMatch(/AZ 2 is (down|isolated)/);
   },
 );
 

@@ -55,7 +55,7 @@ describe.each([
         ({ words }, i) => !withoutFigures(reported[i + 1]?.words ?? words).startsWith(withoutFigures(words)),
       );
       expect(replaced.filter(({ ms, words }) => ms < LEAST_MS && !ACKNOWLEDGEMENT.test(words))).toEqual([]);
-      expect(reported.at(-1)?.words).not.toMatch(/\b([\d.]+\s\w+), not \1/);
+      expect(reported.at(-1)?.words).not.toMatch(/\b([\d.]+\s\w+)(?:, not| instead of) \1/);
     },
     180_000,
   );

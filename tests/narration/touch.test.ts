@@ -59,7 +59,7 @@ test('they stop at its own dead capture, and only the checkpoint waits for anoth
 test('a later click that frees the write keeps its steps, and one after its end does not', () => {
   const stuck = ['2s pauseChangefeed changefeed=cf-1', PUT, '5s resumeChangefeed changefeed=cf-1'];
   expect(stepsAt(8, ...stuck)).toEqual(WAY);
-  expect(stepsAt(5, PUT, '4.5s kill process=store-2')).toContain('store 2 dies');
+  expect(stepsAt(5, PUT, '4.5s kill process=store-2')).toContain('store 2 crashes');
 });
 
 test('a write that is refused ends with its failure', () => {

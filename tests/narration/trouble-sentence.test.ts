@@ -60,7 +60,12 @@ const READERS = storyOf('reads-three-ways');
 const CUT = '6s fault id=cut fault=partition-az az=az-3';
 
 test.each([
-  [8, [CUT], 'degraded', /^You isolated AZ 3\. Two readers have had no response, the first since \d\.\d s\.$/],
+  [
+    8,
+    [CUT],
+    'degraded',
+    /^You isolated AZ 3\. Two readers have had no response, the first since \d\.\d s\.$/,
+  ],
   [10, [CUT], 'degraded', /ended too soon to measure the full impact\. Two readers have had no response/],
   [
     9,
