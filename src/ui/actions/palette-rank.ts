@@ -82,7 +82,7 @@ export function paletteMatchScore(value: string, sought: string, nouns = nounsOf
   const query = sought
     .trim()
     .toLowerCase()
-    .replaceAll(/\bzone(?= \d)/g, 'az')
+    .replaceAll(/\bzone(?= \d)|(?<=\d )zone\b/g, 'az')
     .replace(/^move leader\b/, 'transfer leader');
   const [label = '', hint = ''] = text.split('\t');
   if (query === '' || label === query) return 1;
@@ -157,7 +157,7 @@ export function isMeant({ group, words, hint, setting }: CommandPaletteRow, soug
   const query = sought
     .trim()
     .toLowerCase()
-    .replaceAll(/\bzone(?= \d)/g, 'az')
+    .replaceAll(/\bzone(?= \d)|(?<=\d )zone\b/g, 'az')
     .replace(/^move leader\b/, 'transfer leader');
   return group !== 'stories' || query === hint || query === words.toLowerCase();
 }
