@@ -6,6 +6,14 @@ const SETTINGS_SHOWN_MAX = 5;
 const wordsOf = (text: string): string[] =>
   text.match(/\d+|\p{Script=Han}|[^\s\d\p{P}\p{S}\p{Script=Han}]+/gu) ?? [];
 
+/** Lowercases the search text, and accepts "zone 2" for "AZ 2" and "move leader" for "transfer leader". */
+const normalizeQuery = (sought: string): string =>
+  sought
+    .trim()
+    .toLowerCase()
+    .replaceAll(/\bzone(?= \d)|(?<=\d )zone\b/g, 'az')
+    .replace(/^move leader\b/, 'transfer leader');
+
 /** A number or a single letter names a target, such as store 1 or capture A. */
 const isTarget = (word: string): boolean => /^(\d+|[a-z])$/.test(word);
 
@@ -78,12 +86,7 @@ function nounsOf(values: readonly string[]): string[] {
  */
 export function paletteMatchScore(value: string, sought: string, nouns = nounsOf([value])): number {
   const text = value.toLowerCase();
-  // Users also type "zone 2" for "AZ 2", and "move leader" for "transfer leader".
-  const query = sought
-    .trim()
-    .toLowerCase()
-    .replaceAll(/\bzone(?= \d)|(?<=\d )zone\b/g, 'az')
-    .replace(/^move leader\b/, 'transfer leader');
+  const query = normalizeQuery(sought);
   const [label = '', hint = ''] = text.split('\t');
   if (query === '' || label === query) return 1;
   const ofWords = wordScore(label, text, query);
@@ -153,11 +156,6 @@ function searchSettingRows(rows: readonly CommandPaletteRow[], sought: string): 
 export function isMeant({ group, words, hint, setting }: CommandPaletteRow, sought: string): boolean {
   if (setting !== undefined)
     return searchFields([{ ...setting.field, meaning: '' }], sought, () => setting.name).length > 0;
-  // Users also type "zone 2" for "AZ 2", and "move leader" for "transfer leader".
-  const query = sought
-    .trim()
-    .toLowerCase()
-    .replaceAll(/\bzone(?= \d)|(?<=\d )zone\b/g, 'az')
-    .replace(/^move leader\b/, 'transfer leader');
+  const query = normalizeQuery(sought);
   return group !== 'stories' || query === hint || query === words.toLowerCase();
 }
