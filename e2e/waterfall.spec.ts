@@ -150,7 +150,7 @@ test('a transaction has its phases, and can be followed on the stage', async ({ 
   await openAt(page, 'txn-bank', '3s');
   await page.getByRole('button', { name: 'Write latency' }).click();
   await page.getByRole('button', { name: 'Explain the slowest write' }).click();
-  await expect(rows(page)).toContainText(['Get a start ts', 'Read', /Prewrite.*has locked account/]);
+  await expect(rows(page)).toContainText(['Get a start ts', 'Read', /Prewrite.*holds a lock on account/]);
   await page.getByRole('button', { name: 'Follow in the cluster diagram' }).click();
   await expect(page.getByRole('group', { name: 'Transactions' })).toContainText(
     /Transfer \d→\d.*rolled back/,

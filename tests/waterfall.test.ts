@@ -237,7 +237,7 @@ test('a lock wait names its holder', () => {
   expect(waitTotalsOf(write).find(({ is }) => is === 'lock')?.us).toBeGreaterThan(
     0.9 * (write.to - write.at),
   );
-  expect(latencySentence(write, core.frame())).toMatch(/transaction “(east|west)” .*has locked account/);
+  expect(latencySentence(write, core.frame())).toMatch(/transaction “(east|west)” .*holds a lock on account/);
 });
 
 test('a replay that keeps up with the run ends like one made afterwards, and changes nothing', () => {

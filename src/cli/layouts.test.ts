@@ -22,7 +22,7 @@ test('an outage is an answer', async () => {
 
 test('the text says that a stop has no end', async () => {
   expect((await cli(SMALL)).out).toMatch(
-    /^city:a +a1 +no end +\d+ +- +6 of 6 +a person must rebuild the cluster/m,
+    /^city:a +a1 +not recovered +\d+ +- +6 of 6 +an operator must rebuild the cluster/m,
   );
 });
 

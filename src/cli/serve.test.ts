@@ -27,7 +27,7 @@ test('answers at /metrics, and says when a port is taken', async () => {
   const { port, close } = await served(() => '# EOF\n');
   expect(await (await fetch(`http://127.0.0.1:${port}/metrics`)).text()).toBe('# EOF\n');
   expect((await fetch(`http://127.0.0.1:${port}/`)).status).toBe(404);
-  expect(await serveMetrics(port, () => '')).toEqual({ problem: 'is taken' });
+  expect(await serveMetrics(port, () => '')).toEqual({ problem: 'is already in use' });
   close();
 });
 

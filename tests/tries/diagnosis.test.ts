@@ -97,7 +97,7 @@ test('stores that share a fault are handled together, and PD is not expected to 
     'evictLeader store=2; evictLeader store=4',
     'placeLeaders az=az-2 where=out',
   ]);
-  expect(cause).toMatch(/disk of store-2 .* disk of store-4/);
+  expect(cause).toMatch(/disk on store-2 .* disk on store-4/);
   expect(cause).not.toMatch(/PD/);
 });
 
@@ -186,7 +186,7 @@ test.each([
     'slow links',
     {},
     [2, 3].map((zone) => `fault id=f${zone} fault=slow-link from=az:az-1 to=az:az-${zone} addUs=20ms`),
-    /link .* is 20 ms slower/,
+    /link .* has 20 ms of extra latency/,
   ],
   [
     'a hot Region',

@@ -126,7 +126,7 @@ function commandWarning(
     action === undefined
       ? `the order at ${formatTimeToMs(Math.round(atMs * US_PER_MS))} to ${formatStatement(says, english)}`
       : formatTimedCommand({ at: action.at, action });
-  return `${orderText} was not carried out${state === 'waiting' ? ' yet' : ''}: ${formatStatement(why, english)}`;
+  return `${orderText} ${state === 'waiting' ? 'has not been executed yet' : 'was not executed'}: ${formatStatement(why, english)}`;
 }
 
 function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): string {

@@ -93,7 +93,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
       inspectorFact(
         'raft',
         'electionTimeoutLeft',
-        `${Math.round(peerRow.electionLeft * 100)} %`,
+        `${Math.round(peerRow.electionLeft * 100)}%`,
         'election timeout',
       ),
     );

@@ -93,7 +93,7 @@ describe('an order outlasts its owner', () => {
 
   test('without any owner the report names each order, and the run is not at rest', () => {
     const { report } = briefly('15s kill process=etcd-1', `16s ${PAUSE}`, `17s ${RESUME}`);
-    expect(report.warnings.filter((each) => each.includes('not carried out'))).toEqual([
+    expect(report.warnings.filter((each) => each.includes('executed'))).toEqual([
       `at=16s ${PAUSE} has not been executed yet: the captures have no owner`,
       `at=17s ${RESUME} has not been executed yet: the captures have no owner`,
     ]);

@@ -84,7 +84,7 @@ export const METRIC_FAMILIES = {
   raftide_read_seconds_sum: { type: 'counter', help: 'Time of the reads that were answered.' },
   raftide_read_seconds_count: { type: 'counter', help: 'Reads that were answered.' },
   raftide_read_failures: { type: 'counter', help: 'Reads that were given up.' },
-  raftide_read_gap_seconds: { type: 'gauge', help: 'Time that the reader has had no answer.' },
+  raftide_read_gap_seconds: { type: 'gauge', help: 'Time that the reader has had no response.' },
   raftide_read_cross_zone_bytes: { type: 'counter', help: 'Bytes between zones for its reads.' },
 } as const satisfies Readonly<Record<string, MetricFamily>>;
 

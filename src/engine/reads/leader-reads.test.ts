@@ -34,7 +34,9 @@ describe('a reader at the leaders', () => {
       reads: { stuck: 1 },
       service: { threads: 1, blockedThreads: 0, failedReads: 0, gaps: [] },
     });
-    expect(report.warnings).toEqual([expect.stringMatching(/^reader far in az-3 had no answer for .*: \w/)]);
+    expect(report.warnings).toEqual([
+      expect.stringMatching(/^reader far in az-3 had no response for .*: \w/),
+    ]);
   });
 
   test('is warned of what held it up longest, and not of what it met last', () => {
@@ -43,7 +45,7 @@ describe('a reader at the leaders', () => {
       { far: { replicaRead: 'closest-replicas' } },
       { seconds: 6, script },
     );
-    expect(report.warnings).toEqual([expect.stringMatching(/ on: no timestamp$/)]);
+    expect(report.warnings).toEqual([expect.stringMatching(/, starting at [^:]+: no timestamp$/)]);
   });
 
   test('that never got an answer has no latency', () => {

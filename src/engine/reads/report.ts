@@ -119,7 +119,7 @@ export function readerWarnings(run: Run, format: (cause: ClientFailure) => strin
       stop !== undefined && `has been ${process.health} since ${formatTimeToMs(stop.sinceUs)}`,
       issued === 0 && 'has made no read',
       lengthUs > SILENT_ELECTIONS * run.watch.thresholds.electionUs &&
-        `had no answer for ${formatDuration(lengthUs)} from ${formatTimeToMs(sinceUs)} on: ${reasonText}`,
+        `had no response for ${formatDuration(lengthUs)}, starting at ${formatTimeToMs(sinceUs)}: ${reasonText}`,
       fallbacks > served.stale &&
         `got ${fallbacks} of ${countWithNoun(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
       lastFailure !== null &&

@@ -42,7 +42,7 @@ describe('the stories show what they tell', () => {
     const run = story('ckpt-backfill');
     expect(run.to(4.5).view('alike').why).toMatch(/^alike has read [1-9]\d? of \d+ rows of its snapshot/);
     expect(run.sql('SELECT * FROM alike')).toContain('cannot be read yet');
-    expect(run.to(6.2).view('alike').why).toContain('reads the log');
+    expect(run.to(6.2).view('alike').why).toContain('is reading the log');
     expect(run.to(10.6).answer).toContain('will never catch up');
     expect(run.late).toEqual(['mv/alike']);
     expect(run.to(15.5).view('alike')).toMatchObject({
