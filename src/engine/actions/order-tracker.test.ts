@@ -263,7 +263,7 @@ test.each(ACTION_KINDS.flatMap((kind) => (CASES[kind] === null ? [] : [[kind, CA
       expect(run.violated).toEqual([]);
       if (isRefused) return;
       expect(isNamed, warnings.join('\n')).toBe(!(happened({ engine, has }) ?? !isNamed));
-      expect(warnings.some((each) => /was not carried out|recovery/.test(each)) || !isNamed).toBe(true);
+      expect(warnings.some((each) => /not (been )?executed|recovery/.test(each)) || !isNamed).toBe(true);
     });
     await fc.assert(property, { numRuns: TEST_ALL ? 6 : 1, endOnFailure: true });
   },
