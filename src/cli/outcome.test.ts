@@ -88,7 +88,7 @@ describe('compare', () => {
   test('does not call chance a difference, nor two outages well', async () => {
     const reroll = ['--a', '', '--b', "--do 'at=2s reroll salt=1'"];
     expect(firstLine((await real('compare', ...BARE, ...reroll)).out)).toMatch(
-      /^no difference beyond noise in availability, .* cross-zone traffic$/,
+      /^no difference beyond noise in availability, .* cross-AZ traffic$/,
     );
     expect(firstLine((await real('compare', ...BARE, '--do', CUT, ...reroll)).out)).toMatch(
       /^no difference beyond noise in .*: both are degraded$/,

@@ -55,7 +55,7 @@ test('PD and a paused changefeed show the GC safe point, which stops at the chan
   expect(safePoints()).toEqual(['none yet', 'none yet']);
   engine.advance(4_000_000);
   const held = valueOf('changefeed:cf-1', 'tikvcdc');
-  expect(held).toMatch(/^2 \d{3} ms/);
+  expect(held).toMatch(/^2,\d{3} ms/);
   expect(safePoints()).not.toContain(held);
   engine.advance(8_000_000);
   expect(safePoints()).toEqual([held, held]);
