@@ -98,7 +98,7 @@ function Labels({
   const x = hasShortLabels ? 4 : 0.9 * em;
   const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
   // The title shares its line with a commit timestamp or that column's heading, so leave room for a typical timestamp.
-  const titleRoomW = left - x - 0.6 * em - textWidth('0 000 · 0', { px: em, weight: 600, tabular: true });
+  const titleRoomW = left - x - 0.6 * em - textWidth('0,000 · 0', { px: em, weight: 600, tabular: true });
   const hasTitle = hasStamps && textWidth(words.title, { px: 1.1 * em, weight: 600 }) < titleRoomW;
   return (
     <>

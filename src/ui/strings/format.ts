@@ -84,7 +84,7 @@ export function seconds(us: number): string {
   return `${trim(us / US_PER_S)} s`;
 }
 
-/** Formats a timestamp in the page's short form, with its physical and logical parts: `12 480 · 7`. The zero timestamp gives a dash. */
+/** Formats a timestamp in the page's short form, with its physical and logical parts: `12,480 · 7`. The zero timestamp gives a dash. */
 export function shortTs(ts: Ts): string {
   return ts === TS_ZERO ? '–' : shortenTimestampsInText(formatTs(ts));
 }
