@@ -11,8 +11,8 @@ export const aStoreDiesStory = defineStory({
   id: 'a-store-dies',
   title: 'A store dies',
   shows:
-    'A database in three zones loses one of its stores. See which Regions need new leaders, which writes have to wait, ' +
-    'and how far the downstream cluster falls behind.',
+    'A database deployed across three availability zones (AZs) loses one store. See which Regions need new leaders, which writes are ' +
+'blocked, and how far the downstream cluster falls behind.',
   seed: 4,
   cluster: {
     ...systemTourStory.cluster,
@@ -47,13 +47,13 @@ export const aStoreDiesStory = defineStory({
       id: 'calm',
       on: { at: 0 },
       caption:
-        'Three zones, one database. Each zone holds a replica of every Region; the filled one is the leader and takes the writes.',
+        'One database spans three zones. Each zone has a replica of every Region; the filled one is the leader, which handles writes.',
     },
     {
       id: 'crash',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'A store has crashed. Regions that it led take no writes until another replica has won an election.',
+        'A store has crashed. Regions whose leader was on it cannot accept writes until they elect a new one.',
     },
     {
       id: 'back',
@@ -64,7 +64,7 @@ export const aStoreDiesStory = defineStory({
       id: 'your-turn',
       on: { at: 8 * US_PER_S },
       caption:
-        'The script ends here, and the cluster is yours. Kill a store, cut off a zone, and see what it survives.',
+        'The script ends here, so it’s your turn. Kill a store or isolate a zone, and see what the cluster survives.',
       tryNext: 'kill process=store-2',
     },
   ],

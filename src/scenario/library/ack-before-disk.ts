@@ -5,9 +5,9 @@ export const ackBeforeDiskStory = scriptedStory({
   id: 'ack-before-disk',
   title: 'Two disks stall, then the power fails',
   shows:
-    'The disks of stores 2 and 3 stall, so they acknowledge nothing and nothing commits. Then all three stores lose power, and store 1 restarts last. ' +
-    'Without R-ACK-AFTER-PERSIST the followers acknowledge entries that they never wrote, store 1 reports success to its clients, and the next leader lacks ' +
-    'those writes.',
+    'The disks of stores 2 and 3 stall, so those stores stop acknowledging entries and nothing commits. Then all three stores lose ' +
+'power, and store 1 restarts last. Without R-ACK-AFTER-PERSIST, the followers acknowledge entries that they never persisted, store ' +
+'1 reports success to its clients, and the next leader is missing those writes.',
   commands: [
     { at: atSeconds(3), do: 'fault', id: 'disk-2', fault: 'stall-disk', with: { process: 'store-2' } },
     { at: atSeconds(3), do: 'fault', id: 'disk-3', fault: 'stall-disk', with: { process: 'store-3' } },
@@ -22,23 +22,23 @@ export const ackBeforeDiskStory = scriptedStory({
   ],
   untilUs: atSeconds(10),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two Regions on three stores, and a light load.' },
+    { id: 'start', on: { at: 0 }, caption: 'Two Regions run on three stores under a light load.' },
     {
       id: 'stalled',
       on: { kind: 'fault.began', nth: 2 },
-      caption: 'Two disks stall. The followers cannot persist new entries, so every write waits.',
+      caption: 'Two disks stall. The followers cannot persist new entries, so all writes are blocked.',
     },
     {
       id: 'dark',
       on: { kind: 'process.crashed', nth: 3 },
       caption:
-        'The power fails. Entries that were not flushed are lost, but no client was told that they were safe.',
+        'The power fails. Unflushed entries are lost, but none of them had been acknowledged to a client.',
     },
     {
       id: 'elected',
       on: { kind: 'raft.recovered', nth: 2 },
       caption:
-        'Stores 2 and 3 restart. They form a majority, and will elect leaders from what their disks hold.',
+        'Stores 2 and 3 restart. They form a majority, and will elect leaders based on their persisted logs.',
     },
     {
       id: 'last',

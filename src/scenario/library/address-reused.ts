@@ -6,8 +6,8 @@ export const addressReusedStory = defineStory({
   id: 'address-reused',
   title: 'A new store at an old address (tiflow#12162)',
   shows:
-    'Store 1 is removed, and its machine rejoins as store 5. The capture has had a stream to that address before, and must now use the new store id. ' +
-    'Without R-STORE-ID it keeps asking for store 1, and the lag grows for ever.',
+    'Store 1 is removed, and its machine rejoins as store 5. The capture has connected to that address before, and must now use the ' +
+'new store ID. Without R-STORE-ID, it keeps sending requests for store 1, and the lag grows indefinitely.',
   seed: 1,
   cluster: CDC_CLUSTER,
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
@@ -20,7 +20,7 @@ export const addressReusedStory = defineStory({
     { at: atSeconds(6), do: 'transferLeader', region: 1, store: 5 },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads, and streams its changes to the capture.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 is the leader, and streams its changes to the capture.' },
     {
       id: 'leaves',
       on: { at: atSeconds(1.5) },
@@ -30,13 +30,13 @@ export const addressReusedStory = defineStory({
       id: 'joins',
       on: { at: atSeconds(3.5) },
       caption:
-        'Its machine is wiped and rejoins as store 5, with a new id at the old address. It will replace store 4.',
+        'Its machine is wiped and rejoins as store 5, with a new ID at the old address. It will replace store 4.',
     },
     {
       id: 'leads',
       on: { at: atSeconds(6) },
       caption:
-        'Store 5 becomes the leader. The capture reconnects to the known address, and asks for the new id.',
+        'Store 5 becomes the leader. The capture reconnects to the same address, using the new store ID.',
     },
   ],
   untilUs: atSeconds(9),

@@ -6,8 +6,9 @@ export const alertsFireStory = defineStory({
   id: 'alerts-fire',
   title: 'Which alerts fire, and when',
   shows:
-    'TiCDC comes with alert rules for Prometheus; here they are evaluated on what it would read. First a queue is down: its changefeed goes into the state warning, and no rule of TiCDC 8.5 says so. ' +
-    'Then a store applies nothing for a Region: every changefeed is called normal and nothing arrives, and only a metric of another store gives it away.',
+    'This scenario evaluates TiCDC’s Prometheus alert rules on simulated metrics. First a message queue goes down: its changefeed ' +
+'enters the warning state, but no alert rule in TiCDC 8.5 detects that. Then a store stops applying a Region’s log: every ' +
+'changefeed reports normal while replication is stalled, and only a metric on another store reveals the problem.',
   seed: 6,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -50,41 +51,41 @@ export const alertsFireStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'A bank, and two changefeeds: one into a queue, one into files.',
+      caption: 'Two changefeeds replicate a bank workload: one to a message queue, and one to files.',
     },
     {
       id: 'down',
       on: { at: 1_500 * US_PER_MS },
       caption:
-        'The queue goes down. Its changefeed keeps running, rebuilds its sink again and again, and reports a warning.',
+        'The queue goes down. Its changefeed keeps running, repeatedly rebuilds its sink, and reports a warning.',
     },
     {
       id: 'told',
       on: { at: 9 * US_PER_S },
       caption:
-        'No alert fires: ticdc_changefeed_meet_error tests for state 1, and warning is 6. Only the rule on checkpoint lag would notice, after ten minutes.',
+        'No alert fires: ticdc_changefeed_meet_error tests for state 1, but warning is 6. Only the checkpoint lag alert would fire, after ten minutes.',
     },
     {
       id: 'stalled',
       on: { at: 11 * US_PER_S },
       caption:
-        'The queue is back, and its changefeed is normal once the checkpoint moves. Now store 1 applies nothing more for Region 1.',
+        'The queue is back, and its changefeed returns to normal once the checkpoint advances. Now store 1 stops applying Region 1’s log.',
     },
     {
       id: 'silent',
       on: { at: 24 * US_PER_S },
       caption:
-        'Both changefeeds are normal, and fall further and further behind. An alert names store 2, but the cause is on store 1: transactions that Region 1 cannot decide hold back store 2’s resolved ts.',
+        'Both changefeeds report normal, but their lag keeps growing. An alert names store 2, but the cause is on store 1: undecided transactions in Region 1 are blocking store 2’s resolved ts.',
     },
     {
       id: 'healed',
       on: { at: 26 * US_PER_S },
-      caption: 'Store 1 applies again. The next value that Prometheus reads ends the alert.',
+      caption: 'Store 1 resumes applying. The alert resolves at the next Prometheus scrape.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Everything has arrived, in the queue and in the files.',
+      caption: 'All changes have reached both the queue and the files.',
     },
   ],
   rate: 1,

@@ -7,9 +7,10 @@ export const asyncCommitStory = defineStory({
   id: 'async-commit',
   title: 'Async commit: committed once all locks are in place',
   shows:
-    'With async commit, a transaction is committed once all its locks are in place, at the largest min_commit_ts among them. Each store picks that above ' +
-    'every earlier read and resolved ts, and shows a lock to readers before it is in the log. The storage layer of store 1 stalls for a second. ' +
-    'R-TXN-MAX-TS, R-TXN-MEMORY-LOCK and R-TXN-TRACK-LOCKS keep readers and the changefeed correct meanwhile.',
+    'With async commit, a transaction is committed once all its locks are written, and its commit ts is their largest min_commit_ts. ' +
+'Each store picks a min_commit_ts above every earlier read and resolved ts, and makes a lock visible to readers before it is in ' +
+'the log. Here the storage layer of store 1 stalls for a second. R-TXN-MAX-TS, R-TXN-MEMORY-LOCK and R-TXN-TRACK-LOCKS keep reads ' +
+'and the changefeed correct during the stall.',
   seed: 3,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
@@ -41,7 +42,7 @@ export const asyncCommitStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Money moves between ten accounts in two Regions. No transaction asks PD for a commit ts: it is computed from the locks.',
+        'Money moves between ten accounts in two Regions. The commit ts is computed from the locks instead of being requested from PD.',
     },
     {
       id: 'stalled',
@@ -58,7 +59,7 @@ export const asyncCommitStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum was right at every moment, in both clusters.',
+      caption: 'The total balance stayed correct throughout, in both clusters.',
     },
   ],
   rate: 0.1,

@@ -6,8 +6,8 @@ export const zoneMoveStory = scriptedStory({
   id: 'az-move',
   title: 'PD restores zone isolation',
   shows:
-    'An operator puts two replicas of a Region into one zone. PD’s placement checker moves one to the zone that has none. The inspector shows the joint ' +
-    'configuration during the move.',
+    'An operator puts two replicas of a Region in the same zone. PD’s placement checker moves one to the zone without a replica. The ' +
+'inspector shows the joint configuration during the move.',
   config: {
     ...STORY_CONFIG,
     pd: {
@@ -31,17 +31,17 @@ export const zoneMoveStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Each zone has one replica. An operator is about to move one by hand.',
+      caption: 'Each zone has one replica. An operator is about to move one manually.',
     },
     {
       id: 'moved',
       on: { kind: 'pd.operator-finished', nth: 1 },
-      caption: 'Stores 1 and 4 are in the same zone. If it fails, the Region loses its majority.',
+      caption: 'Stores 1 and 4 are in the same zone. If that zone fails, the Region loses its majority.',
     },
     {
       id: 'checked',
       on: { kind: 'pd.operator-created', nth: 2 },
-      caption: 'The placement checker is switched on. It moves a replica to store 3, whose zone has none.',
+      caption: 'The placement checker is enabled. It moves a replica to store 3, whose zone does not have one.',
     },
     {
       id: 'apart',

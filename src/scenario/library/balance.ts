@@ -4,10 +4,11 @@ import { STORY_CONFIG } from './story.ts';
 /** The example scenario in which PD moves replicas to empty stores. */
 export const scaleOutBalanceStory = scriptedStory({
   id: 'balance',
-  title: 'Scale-out: PD fills new stores',
+  title: 'Scale-out: PD rebalances onto new stores',
   shows:
-    'One Region on three of six stores is split repeatedly. PD moves replicas to the empty stores, and never puts two replicas of a Region into one zone. With ' +
-    'only six Regions its tolerance is reached early: the stores end up uneven, and leaders are not balanced.',
+    'A Region with replicas on three of six stores is split repeatedly. PD moves replicas to the empty stores, never placing two ' +
+'replicas of a Region in the same zone. With only six Regions, the imbalance soon falls within PD’s tolerance, so the stores end ' +
+'up uneven and leaders are not rebalanced.',
   config: {
     ...STORY_CONFIG,
     store: { ...STORY_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
@@ -36,19 +37,19 @@ export const scaleOutBalanceStory = scriptedStory({
     {
       id: 'split',
       on: { kind: 'region.updated', nth: 12 },
-      caption: 'The Region is split, and all its parts stay on the same three stores.',
+      caption: 'The Region is split, and all the new Regions stay on the same three stores.',
     },
     {
       id: 'moving',
       on: { kind: 'pd.operator-created', nth: 6 },
       caption:
-        'The balance schedulers are switched on. PD moves a replica: it adds a learner, then swaps the voters through joint consensus.',
+        'The balance schedulers are enabled. To move a replica, PD adds a learner, then swaps the voters through joint consensus.',
     },
     {
       id: 'moved',
       on: { kind: 'pd.operator-finished', nth: 11 },
       caption:
-        'PD stops: no two stores differ by more than two Regions. Two leaders have moved, but only because their replicas did.',
+        'PD stops, since the stores’ Region counts differ by at most two. Two leaders have moved, but only because their replicas did.',
     },
   ],
 });

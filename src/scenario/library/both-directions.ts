@@ -16,8 +16,9 @@ export const bidirectionalStory = defineStory({
   id: 'both-directions',
   title: 'Bidirectional replication (tiflow#10925)',
   shows:
-    'Each cluster serves five accounts and replicates them to the other. A sink marks its writes, and stores send no marked row to the reverse changefeed. ' +
-    'Without R-BDR-SOURCE a restarted capture forgets the mark, and old balances come back and overwrite new ones.',
+    'Each cluster serves five accounts and replicates them to the other. The sink tags its writes, and stores do not send tagged rows ' +
+'to the reverse changefeed. Without R-BDR-SOURCE, a restarted capture omits the tag, so old balances loop back and overwrite new ' +
+'ones.',
   seed: 3,
   cluster: {
     ...CDC_CLUSTER,
@@ -37,28 +38,28 @@ export const bidirectionalStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Each cluster takes writes to five accounts, and has a capture that replicates them to the other.',
+        'Each cluster accepts writes to five accounts, and has a capture that replicates them to the other.',
     },
     {
       id: 'marked',
       on: { kind: 'sink.wrote', nth: 1 },
       caption:
-        'Every replicated row carries a source id. Stores leave such rows out of their streams, so no change loops back.',
+        'Every replicated row is tagged with a source ID. Stores filter these rows out of their streams, so changes do not loop back.',
     },
     {
       id: 'dies',
       on: { at: atSeconds(2.5) },
-      caption: 'The capture of the upstream cluster dies. The other direction continues.',
+      caption: 'The upstream cluster’s capture crashes. Replication in the other direction continues.',
     },
     {
       id: 'back',
       on: { kind: 'owner.elected', nth: 3 },
-      caption: 'The capture is back and catches up. It must mark its writes as before.',
+      caption: 'The capture restarts and catches up. It must keep tagging its writes.',
     },
     {
       id: 'equal',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The writes have ended, and both clusters hold the same ten accounts.',
+      caption: 'The workload has finished, and all ten accounts match in both clusters.',
     },
   ],
   untilUs: atSeconds(13),

@@ -7,8 +7,8 @@ export const busyChangefeedStory = defineStory({
   id: 'busy-feed',
   title: 'A changefeed starts under load',
   shows:
-    'The apply loop, the CDC endpoint and the sink are slow, and a changefeed starts in the middle of the traffic. Every rule between a write and its copy ' +
-    'matters here: switch one off and see which check fails.',
+    'A changefeed starts under load while the apply loop, the CDC endpoint and the sink are all slow. Every safety rule on the ' +
+'replication path matters here: disable one and see which check fails.',
   seed: 3,
   cluster: {
     ...CDC_CLUSTER,
@@ -39,7 +39,7 @@ export const busyChangefeedStory = defineStory({
       id: 'snapshot',
       on: { kind: 'cdc.snapshot-taken', nth: 1 },
       caption:
-        'A changefeed starts. At one log index, the store takes a snapshot for the scan and begins to stream. Each change is in the snapshot or in the stream, never in neither.',
+        'A changefeed starts. The store takes the scan’s snapshot and starts streaming at the same log index, so every change is in the snapshot or in the stream.',
     },
     {
       id: 'initialized',
@@ -50,12 +50,12 @@ export const busyChangefeedStory = defineStory({
       id: 'resolved',
       on: { kind: 'cdc.resolved', nth: 3 },
       caption:
-        'A resolved ts stays below the store’s oldest write in flight, needs a quorum to confirm the leader, and queues behind the rows that were applied before it.',
+        'The resolved ts stays below the store’s oldest in-flight write, requires a quorum to confirm the leader, and is sent after the rows that were applied before it.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters are equal. Now switch one rule off and run it again.',
+      caption: 'The clusters match. Now disable a safety rule and run it again.',
     },
   ],
   untilUs: 9 * US_PER_S,

@@ -4,10 +4,10 @@ import { bankAndJournal, tablesClusterWithSink } from './table-parts.ts';
 
 export const captureJoinsStory = defineStory({
   id: 'capture-joins',
-  title: 'Captures join, and captures die',
+  title: 'Captures join and fail over',
   shows:
-    'High availability from the first node on. One capture elects itself and replicates six tables. Two more join and get their share. ' +
-    'Then a capture dies, and then the owner: each time the others take over from the checkpoint.',
+    'TiCDC’s high availability, starting from a single node. One capture becomes the owner and replicates six tables. Two more join ' +
+'and share the load. Then a capture crashes, followed by the owner. Each time, the remaining captures resume from the checkpoint.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -34,13 +34,13 @@ export const captureJoinsStory = defineStory({
     {
       id: 'second',
       on: { kind: 'capture.registered', nth: 2 },
-      caption: 'A second capture registers in etcd. It has no table until the owner next balances them.',
+      caption: 'A second capture registers in etcd. It stays idle until the owner next rebalances the tables.',
     },
     {
       id: 'moves',
       on: { kind: 'span.state-changed', nth: 19 },
       caption:
-        'Three tables move. Each is prepared on the new capture before the old one stops, so the checkpoint hardly waits.',
+        'Three tables move. Each is prepared on the new capture before the old one stops, so the checkpoint barely pauses.',
     },
     {
       id: 'third',
@@ -50,23 +50,23 @@ export const captureJoinsStory = defineStory({
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Capture B dies. Its tables hold the checkpoint until its lease expires.',
+      caption: 'Capture B crashes. Its tables block the checkpoint until its lease expires.',
     },
     {
       id: 'gone',
       on: { kind: 'capture.gone', nth: 1 },
       caption:
-        'The lease has expired. The owner gives the two tables to the others, which start at the checkpoint.',
+        'The lease has expired. The owner reassigns both tables to the other captures, which resume from the checkpoint.',
     },
     {
       id: 'owner',
       on: { kind: 'process.crashed', nth: 2 },
-      caption: 'The owner dies. Nobody saves a checkpoint or moves a table now.',
+      caption: 'The owner crashes. Without an owner, the checkpoint is not saved and tables cannot move.',
     },
     {
       id: 'elected',
       on: { kind: 'owner.elected', nth: 2 },
-      caption: 'Capture C is elected. It keeps the tables that it has, and takes the others.',
+      caption: 'Capture C is elected owner. It keeps its own tables and takes over the rest.',
     },
   ],
 });

@@ -17,11 +17,11 @@ const cutLinkToLeader = (store: number): ScenarioCommand => ({
  */
 export const casSentTwiceStory = scriptedStory({
   id: 'cas-sent-twice',
-  title: 'A compare-and-swap that finds its own value',
+  title: 'A retried compare-and-swap finds its own value',
   shows:
-    'A client takes a lock by compare-and-swap. The swap is committed, but its leader is deposed before it learns that, and answers StaleCommand. Here the ' +
-    'client reports an unknown result. Without R-CAS-ONCE it sends the swap again, as client-go does: it finds its own value and reports that the lock is ' +
-    'taken. Nobody will ever release that lock.',
+    'A client acquires a lock with compare-and-swap (CAS). The CAS commits, but the leader is deposed before it finds out, and returns ' +
+'StaleCommand. Here the client reports the result as unknown. Without R-CAS-ONCE, it retries, as client-go does, finds its own ' +
+'value, and reports that the lock is taken. That lock is never released.',
   config: {
     ...STORY_CONFIG,
     // The client's timeout is longer than the network cut, and the Raft log is kept short so that the new leader must send a snapshot.
@@ -48,7 +48,7 @@ export const casSentTwiceStory = scriptedStory({
   ],
   untilUs: atSeconds(10),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of the key “lock”, which is free.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 is the leader for the key “lock”. The lock is free.' },
     {
       id: 'sent',
       on: { at: atSeconds(1) },
@@ -59,18 +59,18 @@ export const casSentTwiceStory = scriptedStory({
       id: 'compacted',
       on: { at: atSeconds(5) },
       caption:
-        'A new leader has committed the swap. It takes more writes, and compacts its log. The client still waits at store 1.',
+        'A new leader has committed the swap. It accepts more writes and compacts its log. The client is still waiting for store 1.',
     },
     {
       id: 'snapshot',
       on: { kind: 'raft.snapshot-sent', nth: 1 },
       caption:
-        'Store 1 catches up from a snapshot, which does not say what became of its entry. It answers StaleCommand.',
+        'Store 1 catches up from a snapshot, so it cannot tell whether its entry committed. It returns StaleCommand.',
     },
     {
       id: 'read',
       on: { at: atSeconds(9) },
-      caption: 'The client has reported an unknown result. A read settles it: the lock is its own.',
+      caption: 'The client has reported the result as unknown. A read confirms that it holds the lock.',
     },
   ],
 });

@@ -6,9 +6,10 @@ export const gcTooEarlyStory = defineStory({
   id: 'collected-too-early',
   title: 'Garbage collection must wait for a paused changefeed',
   shows:
-    'Garbage collection removes overwritten versions and delete markers after two seconds, and a changefeed is paused for longer. The owner keeps PD’s GC ' +
-    'safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete on resuming. Without the rule the markers are gone, and the downstream ' +
-    'cluster keeps deleted keys for ever. With config.ticdc.gcTtlUs set to 2s, the protection expires first, and the changefeed fails with ' +
+    'Garbage collection (GC) removes overwritten versions and delete markers after two seconds, but a changefeed is paused for longer. ' +
+'The owner keeps PD’s GC safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete when the changefeed ' +
+'resumes. Without the rule, the markers are collected, and deleted keys remain downstream permanently. With config.ticdc.gcTtlUs ' +
+'set to 2s, the protection expires first, and the changefeed fails with ' +
     'ErrGCTTLExceeded.',
   seed: 21,
   cluster: CDC_CLUSTER,
@@ -25,7 +26,7 @@ export const gcTooEarlyStory = defineStory({
     { at: 8_500 * US_PER_MS, do: 'resumeChangefeed', changefeed: 'cf-1' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Four threads put and delete forty-eight keys.' },
+    { id: 'start', on: { at: 0 }, caption: 'Four threads put and delete 48 keys.' },
     {
       id: 'collected',
       on: { kind: 'gc.collected', nth: 1 },
@@ -35,7 +36,7 @@ export const gcTooEarlyStory = defineStory({
     {
       id: 'paused',
       on: { at: 3.5 * US_PER_S },
-      caption: 'The changefeed is paused. Its checkpoint stands still, and so must the GC safe point.',
+      caption: 'The changefeed is paused. Its checkpoint stops advancing, so the GC safe point must stop too.',
     },
     {
       id: 'still',

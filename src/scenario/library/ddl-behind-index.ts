@@ -4,9 +4,9 @@ import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const ddlBehindIndexStory = defineStory({
   id: 'ddl-behind-index',
-  title: 'Waiting behind an index',
+  title: 'A DDL waits behind ADD INDEX',
   shows:
-    'TiDB needs 26 s for an index, and the changefeed goes on after 10 s. The next change of that table waits until the index is built. Sent at once, it would time out in TiDB’s queue, and be queued again with every try.',
+    'TiDB takes 26 s to build an index, and the changefeed continues after 10 s. The table’s next DDL waits until the index is built. If sent immediately, it would time out in TiDB’s DDL queue and be queued again on every retry.',
   seed: 4,
   untilUs: 50 * US_PER_S,
   stopWhenDrained: true,
@@ -22,24 +22,24 @@ export const ddlBehindIndexStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Two tables flow into TiDB: the accounts and a journal of 2.6 million rows.',
+      caption: 'Two tables are replicated to TiDB: the accounts and a journal with 2.6 million rows.',
     },
     {
       id: 'index',
       on: { kind: 'ddl.sent', nth: 1 },
-      caption: 'TiDB begins to build an index on the journal, and the checkpoint waits.',
+      caption: 'TiDB starts building an index on the journal, which blocks the checkpoint.',
     },
     {
       id: 'alone',
       on: { kind: 'ddl.finished', nth: 1 },
       caption:
-        'After 10 s the changefeed goes on. TiDB has stored the job, and will finish it even across a restart.',
+        'After 10 s, the changefeed continues. TiDB has persisted the DDL job, and will finish it even after a restart.',
     },
     {
       id: 'waits',
       on: { kind: 'ddl.postponed', nth: 1 },
       caption:
-        'TRUNCATE would queue behind the index. The owner holds it back, and asks TiDB every 5 s whether the index is built.',
+        'TRUNCATE would queue behind the index build. The owner delays it, and polls TiDB every 5 s until the index is built.',
     },
     {
       id: 'sent',
@@ -49,7 +49,7 @@ export const ddlBehindIndexStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'TiDB has executed TRUNCATE once. The changefeed was behind, but never in error.',
+      caption: 'TiDB has executed TRUNCATE once. The changefeed lagged, but never reported an error.',
     },
   ],
 });

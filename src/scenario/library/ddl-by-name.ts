@@ -9,9 +9,9 @@ const JOURNAL_WORKLOAD = { ...OPTIMISTIC_JOURNAL, kind: 'journal', threads: 1, r
 
 export const ddlFilterByNameStory = defineStory({
   id: 'ddl-by-name',
-  title: 'A table is renamed into the filter',
+  title: 'A table is renamed to match the filter',
   shows:
-    'A changefeed chooses its tables by name: all of the bank but the drafts. It follows the journal through a TRUNCATE. Then the drafts get a name that the filter accepts, and the changefeed fails, since MySQL has never heard of that table.',
+    'A changefeed filters tables by name: every bank table except drafts. It keeps replicating the journal after a TRUNCATE. Then drafts is renamed to match the filter, and the changefeed fails because that table does not exist in MySQL.',
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -50,23 +50,23 @@ export const ddlFilterByNameStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'The filter is bank.*, !bank.drafts. The accounts and the journal get spans, and the drafts do not.',
+        'The filter is bank.*, !bank.drafts. The accounts and journal tables get spans, but drafts does not.',
     },
     {
       id: 'truncate',
       on: { kind: 'ddl.pulled', nth: 1 },
-      caption: 'TRUNCATE gives the journal a new table id. Its name stays, so the changefeed follows it.',
+      caption: 'TRUNCATE gives the journal a new table ID. Its name is unchanged, so the changefeed keeps replicating it.',
     },
     {
       id: 'renamed',
       on: { kind: 'ddl.done', nth: 2 },
       caption:
-        'The drafts are renamed to orders, which the filter accepts. MySQL has no table to rename, so the changefeed fails.',
+        'The drafts table is renamed to orders, which matches the filter. MySQL has no such table to rename, so the changefeed fails.',
     },
     {
       id: 'cure',
       on: { at: 7_500 * US_PER_MS },
-      caption: 'The operator creates the drafts in MySQL, adds their old name to the filter, and resumes.',
+      caption: 'The operator creates drafts in MySQL, adds that old name to the filter, and resumes the changefeed.',
     },
     {
       id: 'drained',

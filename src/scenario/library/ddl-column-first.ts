@@ -7,9 +7,9 @@ const KAFKA_SINK_URI =
 
 export const ddlColumnFirstStory = defineStory({
   id: 'ddl-column-first',
-  title: 'The column that came before its DDL',
+  title: 'A new column arrives before its DDL',
   shows:
-    'Canal-JSON puts a schema change into partition 0 alone. A reader of the other partitions can meet the new column first, and must not be surprised. Rows that are older than the column are read with its default.',
+    'Canal-JSON sends DDL events only to partition 0. A consumer of the other partitions can see a new column before its DDL, and must handle that. Rows written before the column was added are read with its default value.',
   seed: 4,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -32,7 +32,7 @@ export const ddlColumnFirstStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Rows are spread over three partitions by their primary key.',
+      caption: 'Rows are dispatched to three partitions by primary key.',
     },
     {
       id: 'column',
@@ -44,13 +44,13 @@ export const ddlColumnFirstStory = defineStory({
       id: 'backlog',
       on: { at: 3_800 * US_PER_MS },
       caption:
-        'The consumer was away, and reads its backlog partition by partition. It meets the new column before the DDL that adds it.',
+        'The consumer was offline, and reads its backlog one partition at a time. It sees the new column before the DDL that adds it.',
     },
     {
       id: 'several',
       on: { kind: 'ddl.pulled', nth: 2 },
       caption:
-        'Five changes at once. They are sent one at a time in the order of their commit ts, which is not that of their versions.',
+        'Five DDLs run concurrently. They are sent one at a time in commit ts order, which differs from their schema version order.',
     },
     {
       id: 'drained',

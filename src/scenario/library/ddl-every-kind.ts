@@ -7,8 +7,8 @@ export const everyDdlStory = defineStory({
   id: 'ddl-every-kind',
   title: 'Every kind of schema change',
   shows:
-    'Rows are inserted, updated and deleted while columns, an index and tables come and go. Each change stops its table at a barrier, ' +
-    'and MySQL executes it between the same rows as upstream.',
+    'Rows are inserted, updated and deleted while columns, an index and tables are added and dropped. Each DDL pauses its table at a ' +
+'barrier, so MySQL executes DDL and row changes in the same order as the upstream.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -29,22 +29,22 @@ export const everyDdlStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Money moves between accounts, and rows of a journal come and go. Each table is a span of its own.',
+        'Money moves between accounts, and journal rows are inserted and deleted. Each table has its own span.',
     },
     {
       id: 'column',
       on: { kind: 'ddl.pulled', nth: 1 },
-      caption: 'A column is added. Later rows of the journal wait until MySQL has it; the accounts flow on.',
+      caption: 'A column is added. Later journal rows wait until MySQL has the column, while the accounts keep replicating.',
     },
     {
       id: 'create',
       on: { kind: 'ddl.pulled', nth: 3 },
-      caption: 'CREATE TABLE holds every table. Afterwards the owner gives the new one to a capture.',
+      caption: 'CREATE TABLE blocks every table. The owner then assigns the new table to a capture.',
     },
     {
       id: 'truncate',
       on: { kind: 'ddl.pulled', nth: 4 },
-      caption: 'TRUNCATE deletes no row. The journal gets a new table id, and so a new span.',
+      caption: 'TRUNCATE does not emit row deletions. The journal gets a new table ID, and therefore a new span.',
     },
     {
       id: 'drained',

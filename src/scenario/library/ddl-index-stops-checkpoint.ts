@@ -4,9 +4,9 @@ import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const indexStopsCheckpointStory = defineStory({
   id: 'ddl-index-stops-checkpoint',
-  title: 'An index stops the checkpoint',
+  title: 'ADD INDEX blocks the checkpoint',
   shows:
-    'MySQL needs 14 s to build an index on the journal. The journal’s rows wait all that time, and so does the checkpoint, while the accounts flow on. For TiDB the changefeed would wait 10 s, and then go on without the index.',
+    'MySQL takes 14 s to build an index on the journal. The journal’s rows and the checkpoint are blocked the whole time, while the accounts keep replicating. With a TiDB downstream, the changefeed would wait 10 s and then continue while the index is built.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -21,36 +21,36 @@ export const indexStopsCheckpointStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Two tables flow into MySQL: the accounts and a journal of 1.4 million rows.',
+      caption: 'Two tables are replicated to MySQL: the accounts and a journal with 1.4 million rows.',
     },
     {
       id: 'index',
       on: { kind: 'ddl.sent', nth: 1 },
       caption:
-        'The checkpoint has reached ADD INDEX, and MySQL builds the index. Later rows of the journal wait.',
+        'The checkpoint has reached ADD INDEX, and MySQL is building the index. Later journal rows have to wait.',
     },
     {
       id: 'flows',
       on: { at: 5 * US_PER_S },
       caption:
-        'The accounts still arrive at once. Yet the checkpoint stands at the index, and its lag grows.',
+        'The accounts still replicate without delay, but the checkpoint is stuck at ADD INDEX and the lag is growing.',
     },
     {
       id: 'second',
       on: { kind: 'ddl.pulled', nth: 2 },
       caption:
-        'A second change of the journal waits behind the first. The table’s barrier stays at the earlier one.',
+        'A second DDL on the journal queues behind the first. The table’s barrier stays at the earlier one.',
     },
     {
       id: 'built',
       on: { kind: 'ddl.finished', nth: 1 },
-      caption: 'The index is built. The rows that piled up go out, up to the next barrier.',
+      caption: 'The index is built. The backlog of rows is written, up to the next barrier.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'The checkpoint has caught up. Nothing was lost, but for 14 s a failover would have gone back to the index.',
+        'The checkpoint has caught up. Nothing was lost, but for 14 s a failover would have resumed from ADD INDEX.',
     },
   ],
 });

@@ -4,9 +4,9 @@ import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const ddlJobLockStory = defineStory({
   id: 'ddl-job-lock',
-  title: 'Every table waits, and no DDL runs',
+  title: 'A DDL job lock blocks every table',
   shows:
-    'A TiDB server loses its connection while it commits a schema change, and leaves a lock in the table of DDL jobs. No table may pass that lock, since a schema change could commit there. So every table stands still, though nothing runs downstream.',
+    'A TiDB server loses its connection while committing a schema change, and leaves a lock in the DDL job table. No table can advance past that lock, because a DDL could commit there. Every table stalls, even though no DDL is running downstream.',
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -38,24 +38,24 @@ export const ddlJobLockStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Beside its tables, every capture subscribes the table of DDL jobs. No row may pass its resolved ts.',
+        'In addition to its tables, every capture subscribes to the DDL job table. Rows cannot be sent past that table’s resolved ts.',
     },
     {
       id: 'cut',
       on: { kind: 'fault.began', nth: 2 },
       caption:
-        'The server that runs a schema change has locked the job’s row, and cannot reach its store any more.',
+        'The server running a schema change has locked the job’s row, and can no longer reach its store.',
     },
     {
       id: 'waits',
       on: { at: 4_500 * US_PER_MS },
       caption:
-        'Both tables are resolved, and both wait. The owner knows of no schema change: only the lock says that one may come.',
+        'Both tables’ resolved ts are advancing, yet both are blocked. The owner has not seen a DDL, but the lock means one may commit.',
     },
     {
       id: 'resolved',
       on: { kind: 'puller.lock-resolved', nth: 1 },
-      caption: 'The lock has outlived its TTL, and a capture rolls it back. All tables flow again.',
+      caption: 'The lock’s TTL has expired, and a capture rolls it back. All tables resume replicating.',
     },
     {
       id: 'again',

@@ -4,9 +4,9 @@ import { bankAndJournal, ddlAt, OWNER_WITHOUT_SPANS, tablesClusterWithSink } fro
 
 export const lostAlterStory = defineStory({
   id: 'ddl-lost-alter',
-  title: 'The lost ALTER',
+  title: 'A lost ALTER TABLE',
   shows:
-    'The owner stores the checkpoint of a schema change and dies before MySQL has it. The next owner cannot tell whether it was executed, so it executes it. An owner that began after the checkpoint would skip it for good.',
+    'The owner saves the checkpoint at a DDL, then crashes before the DDL reaches MySQL. The next owner cannot tell whether it was executed, so it executes it. An owner that resumed after the checkpoint would skip the DDL permanently.',
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -34,19 +34,19 @@ export const lostAlterStory = defineStory({
     {
       id: 'sent',
       on: { kind: 'ddl.sent', nth: 1 },
-      caption: 'etcd holds the checkpoint of ADD COLUMN, and the owner sends it. Its link to MySQL is cut.',
+      caption: 'The checkpoint in etcd has reached ADD COLUMN, and the owner sends the DDL. Its link to MySQL is down.',
     },
     {
       id: 'dies',
       on: { at: 6 * US_PER_S },
       caption:
-        'The owner dies. The checkpoint says that all rows before the change have arrived, and nothing about the change.',
+        'The owner crashes. The checkpoint shows that all earlier rows were replicated, but not whether the DDL was executed.',
     },
     {
       id: 'again',
       on: { kind: 'ddl.sent', nth: 2 },
       caption:
-        'The new owner finds the stored barrier equal to the checkpoint, so it sends the change again.',
+        'The new owner sees that the saved barrier equals the checkpoint, so it resends the DDL.',
     },
     {
       id: 'drained',

@@ -7,10 +7,10 @@ const DISASTER_AT = 6_700 * US_PER_MS;
 
 export const irreversibleDdlStory = defineStory({
   id: 'ddl-no-way-back',
-  title: 'No way back across a TRUNCATE',
+  title: 'Undo cannot reverse a TRUNCATE',
   shows:
-    'A table is truncated after the last syncpoint, and then upstream is lost. Undo refuses: a TRUNCATE leaves no row changes to invert. ' +
-    'The redo log has the schema change among its rows, so recovery can still roll forward.',
+    'A table is truncated after the last syncpoint, and then the upstream is lost. Undo refuses to run, because TRUNCATE produces no ' +
+'row changes to reverse. The redo log records the DDL along with the rows, so recovery can still roll forward.',
   seed: 12,
   untilUs: 14 * US_PER_S,
   cluster: {
@@ -40,19 +40,19 @@ export const irreversibleDdlStory = defineStory({
       id: 'pulled',
       on: { kind: 'ddl.pulled', nth: 1 },
       caption:
-        'The journal is truncated. The owner logs the schema change, and the log goes no further until a capture pulls the new, empty table.',
+        'The journal is truncated. The owner logs the DDL, and the redo log cannot advance until a capture pulls the new, empty table.',
     },
     {
       id: 'lost',
       on: { at: DISASTER_AT },
       caption:
-        'The upstream cluster is gone. Downstream has executed the TRUNCATE, and its last syncpoint is older.',
+        'The upstream cluster is lost. The downstream has executed the TRUNCATE, which is later than its last syncpoint.',
     },
     {
       id: 'refused',
       on: { kind: 'recovery.refused', nth: 1 },
       caption:
-        'Undo refuses and writes nothing. The TRUNCATE deleted no row, so there is no change that it could invert.',
+        'Undo refuses to run. TRUNCATE does not emit row deletions, so there is nothing to reverse.',
     },
     {
       id: 'redo',
@@ -63,7 +63,7 @@ export const irreversibleDdlStory = defineStory({
       id: 'done',
       on: { kind: 'recovery.ended', nth: 1 },
       caption:
-        'Redo has repeated the TRUNCATE and written the later rows. Both tables are what they were upstream at the log’s resolved ts.',
+        'Redo has replayed the TRUNCATE and the later rows. Both tables match the upstream as of the redo log’s resolved ts.',
     },
   ],
 });

@@ -6,7 +6,7 @@ export const pausedDuringDdlStory = defineStory({
   id: 'ddl-paused-midway',
   title: 'Paused in the middle of a TRUNCATE',
   shows:
-    'A changefeed is paused while its owner has a TRUNCATE in hand. When it is resumed, the owner must start afresh from etcd. With the old list of tables it would never pull the table that TRUNCATE made.',
+    'A changefeed is paused while its owner is processing a TRUNCATE. When it resumes, the owner must reload its state from etcd. With the old table list, it would never replicate the new table that TRUNCATE created.',
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -37,7 +37,7 @@ export const pausedDuringDdlStory = defineStory({
       id: 'sent',
       on: { kind: 'ddl.sent', nth: 1 },
       caption:
-        'TRUNCATE has given the journal a new table id. The owner sends it, but its link to MySQL is cut.',
+        'TRUNCATE has given the journal a new table ID. The owner sends the DDL, but its link to MySQL is down.',
     },
     {
       id: 'paused',
@@ -47,7 +47,7 @@ export const pausedDuringDdlStory = defineStory({
     {
       id: 'again',
       on: { kind: 'ddl.finished', nth: 1 },
-      caption: 'The owner has pulled TRUNCATE anew and executed it. Now the new table gets a span.',
+      caption: 'The owner has pulled the TRUNCATE again and executed it. Now the new table gets a span.',
     },
     {
       id: 'drained',

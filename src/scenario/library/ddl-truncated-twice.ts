@@ -6,7 +6,7 @@ export const truncatedTwiceStory = defineStory({
   id: 'ddl-truncated-twice',
   title: 'Truncated twice',
   shows:
-    'New rows have reached MySQL after a TRUNCATE, but the checkpoint still stands at it when the owner resigns. The stored barrier tells the next owner that TRUNCATE is over. Executed again, it would wipe the new rows.',
+    'New rows have reached MySQL after a TRUNCATE, but the checkpoint is still at that DDL when the owner resigns. The saved barrier shows the next owner that the TRUNCATE has finished. Executing it again would delete the new rows.',
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
@@ -32,13 +32,13 @@ export const truncatedTwiceStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'capture-a is the owner and executes schema changes. capture-b writes the rows, and its reports will become slow.',
+        'capture-a is the owner and executes schema changes. capture-b writes the rows, and its progress reports will be delayed.',
     },
     {
       id: 'truncated',
       on: { kind: 'ddl.finished', nth: 1 },
       caption:
-        'MySQL has executed TRUNCATE. The owner saves a barrier beyond it before any later row may go out.',
+        'MySQL has executed TRUNCATE. The owner saves a later barrier before it releases any later rows.',
     },
     {
       id: 'resigns',
@@ -49,7 +49,7 @@ export const truncatedTwiceStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The journal was truncated once, and has every row that came afterwards.',
+      caption: 'The journal was truncated only once, and contains every row written since.',
     },
   ],
 });

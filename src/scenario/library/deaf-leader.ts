@@ -10,8 +10,8 @@ export const isolatedLeaderStory = scriptedStory({
   id: 'deaf-leader',
   title: 'Check-quorum: an isolated leader steps down',
   shows:
-    'Store 1 is cut off from the other stores but not from its clients. It must notice that no quorum answers and step down. Otherwise its clients would ' +
-    'keep waiting while another store leads.',
+    'Store 1 is partitioned from the other stores but not from its clients. It must detect that it has lost its quorum and step down. ' +
+'Otherwise its clients would keep waiting on it after another store becomes leader.',
   // Elections take half as long as in other stories, so that events long after an election still fit into this one.
   config: {
     ...STORY_CONFIG,
@@ -21,7 +21,7 @@ export const isolatedLeaderStory = scriptedStory({
   commands: [cutBetween(1.5, 'cut-2', 1, 2), cutBetween(1.5, 'cut-3', 1, 3)],
   untilUs: atSeconds(14),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads Region 1.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 is the leader of Region 1.' },
     {
       id: 'cut',
       on: { at: atSeconds(1.5) },

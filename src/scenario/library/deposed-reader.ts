@@ -6,8 +6,9 @@ export const deposedReaderStory = scriptedStory({
   id: 'deposed-reader',
   title: 'A stale read from a deposed leader',
   shows:
-    'Store 1 is cut off from its peers but not from clients. Check-quorum is off, so it still believes that it leads. Its lease has expired, so a read must be ' +
-    'confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM it gets a value that was overwritten two seconds ago.',
+    'Store 1 is partitioned from its peers but not from clients. Check-quorum is disabled, so it still considers itself the leader. ' +
+'Its lease has expired, so reads must be confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM, the client ' +
+'reads a value that was overwritten two seconds ago.',
   config: { ...STORY_CONFIG, raft: { ...STORY_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [
@@ -32,11 +33,11 @@ export const deposedReaderStory = scriptedStory({
   ],
   untilUs: atSeconds(11),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of key a.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 is the leader for key a.' },
     {
       id: 'cut',
       on: { kind: 'fault.began', nth: 2 },
-      caption: 'Store 1 is cut off from its peers. They will elect another leader.',
+      caption: 'Store 1 is partitioned from its peers. They will elect a new leader.',
     },
     {
       id: 'written',
@@ -47,7 +48,7 @@ export const deposedReaderStory = scriptedStory({
       id: 'asked',
       on: { at: atSeconds(8) },
       caption:
-        'A client reads from store 1. Store 1 asks its peers whether it still leads, and gets no answer.',
+        'A client reads from store 1. Store 1 tries to confirm its leadership with its peers, but they do not respond.',
     },
   ],
 });

@@ -80,24 +80,24 @@ const POINT = {
   id: 'point',
   on: { kind: 'syncpoint.written', nth: 1 },
   caption:
-    'A syncpoint: the changefeed held later changes back until all earlier ones had arrived. Then it recorded the timestamps of both clusters downstream.',
+    'At a syncpoint, the changefeed pauses later changes until all earlier ones are written. It then records both clusters’ timestamps downstream.',
 } as const;
 
 const LOGGED = {
   id: 'logged',
   on: { kind: 'redo.durable', nth: 2 },
   caption:
-    'The redo log in the object store is complete up to a timestamp that its meta file records. Only changes up to there may go downstream.',
+    'The redo log in the object store is complete up to the timestamp in its meta file. Only changes up to that point can be sent downstream.',
 } as const;
 
 export const DISASTER_STORIES: readonly Story[] = [
   disasterStory(
     {
       id: 'dr-nothing',
-      title: 'A disaster without preparation',
+      title: 'A disaster with no recovery plan',
       shows:
-        'The upstream cluster is lost for good. Downstream has most acknowledged transactions, but lacks the newest and has only half of some. Nothing there ' +
-        'records up to which moment it is consistent.',
+        'The upstream cluster is permanently lost. The downstream has most acknowledged transactions, but is missing the latest ones and ' +
+'has only part of some others. It has no record of the last point at which it was consistent.',
       commands: [CUT_LINK_COMMAND, DISASTER, HEAL_LINK_COMMAND],
       beats: [
         START,
@@ -105,13 +105,13 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone, with its disks and its captures. What the changefeed had not written yet is lost.',
+            'The upstream cluster is destroyed, along with its disks and captures. Changes that had not been replicated are lost.',
         },
         {
           id: 'left',
           on: { at: 7 * US_PER_S },
           caption:
-            'One capture was behind the other, so some transfers are torn: only one of their two accounts has changed. Downstream cannot tell which.',
+            'One capture was behind the other, so some transfers are partial: only one of their two accounts was updated. The downstream cannot tell which.',
         },
       ],
     },
@@ -122,8 +122,9 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-syncpoint',
       title: 'Syncpoints: consistent snapshots downstream',
       shows:
-        'Every two seconds the changefeed holds newer transactions back until all older ones have arrived, and writes a pair of timestamps downstream. At the ' +
-        'second timestamp, downstream equals upstream at the first. After a disaster, these are the only states known to be consistent.',
+        'Every two seconds, the changefeed pauses newer transactions until all older ones are written, then records a pair of timestamps ' +
+'downstream. The downstream snapshot at the second timestamp matches the upstream snapshot at the first. After a disaster, these ' +
+'are the only states known to be consistent.',
       commands: [CUT_LINK_COMMAND, DISASTER, HEAL_LINK_COMMAND],
       beats: [
         START,
@@ -132,13 +133,13 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. The last syncpoint names a consistent state that downstream can return to.',
+            'The upstream cluster is lost. The last syncpoint marks a consistent state that the downstream can be restored to.',
         },
         {
           id: 'try',
           on: { at: 7 * US_PER_S },
           caption:
-            'Transactions after the last syncpoint are only partly there. Undoing them gives a consistent state.',
+            'Transactions after the last syncpoint are only partially replicated. Undoing them restores a consistent state.',
           tryNext: 'recover way=undo',
         },
       ],
@@ -150,8 +151,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-undo',
       title: 'Undo back to the last syncpoint',
       shows:
-        'Upstream is lost, and a tool returns the downstream cluster to its last syncpoint. It reads that cluster’s own changes since then, with their old ' +
-        'values, and writes those back. This was proposed for TiCDC (tiflow#2352) but never built.',
+        'The upstream is lost, and a tool rolls the downstream cluster back to its last syncpoint. It reads that cluster’s changes since ' +
+'the syncpoint, and writes their old values back. This was proposed for TiCDC (tiflow#2352) but never built.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -165,7 +166,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. Downstream has some transactions after the last syncpoint, and lacks others.',
+            'The upstream cluster is lost. The downstream has some of the transactions after the last syncpoint, but is missing others.',
         },
         {
           id: 'reads',
@@ -193,8 +194,9 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-redo',
       title: 'Redo log: roll forward after a disaster',
       shows:
-        'Upstream is lost, but its redo log survives in a remote object store, with changes that had not reached the downstream cluster. A tool applies them in ' +
-        'commit order. Only what happened since the log’s last flush is lost, here half a second.',
+        'The upstream is lost, but its redo log survives in a remote object store, and includes changes that had not reached the ' +
+'downstream cluster. A tool applies them in commit order. Only the changes since the log’s last flush are lost: half a second’s ' +
+'worth here.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -208,7 +210,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. Downstream has no change that the log lacks, so recovery can roll forward.',
+            'The upstream cluster is lost. Every change in the downstream is also in the redo log, so recovery can roll forward.',
         },
         {
           id: 'reads',
@@ -220,7 +222,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'writes',
           on: { kind: 'recovery.phase', nth: 2 },
           caption:
-            'The tool writes each row in commit order, over whatever is there. Some rows had already arrived, and writing them again changes nothing.',
+            'The tool writes each row in commit order, overwriting existing data. Rewriting a row that was already replicated is harmless.',
         },
         {
           id: 'done',
@@ -236,8 +238,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-store-outage',
       title: 'The redo log’s object store fails',
       shows:
-        'Each change is written to a redo log in an object store before it goes to the downstream cluster. While that store is down, nothing is replicated, ' +
-        'although both clusters and the captures are healthy. When it is back, replication catches up and nothing is missing.',
+        'Each change is written to a redo log in an object store before it is sent downstream. While the object store is down, replication ' +
+'stops, even though both clusters and the captures are healthy. When it recovers, replication catches up with no data loss.',
       commands: [
         { at: 3 * US_PER_S, do: 'kill', process: REDO_STORE },
         { at: 7 * US_PER_S, do: 'restart', process: REDO_STORE },
@@ -249,18 +251,18 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'away',
           on: { at: 3 * US_PER_S },
           caption:
-            'The object store fails. A change may go downstream only once it is in the log, so the checkpoint stands still while upstream keeps writing.',
+            'The object store fails. Changes must be logged before they are sent downstream, so the checkpoint stalls while upstream writes continue.',
         },
         {
           id: 'back',
           on: { at: 7 * US_PER_S },
           caption:
-            'The object store is back. The capture has buffered what it could not write, and writes it now.',
+            'The object store is back. The capture now flushes the changes that it buffered during the outage.',
         },
         {
           id: 'equal',
           on: { kind: 'run.drained', nth: 1 },
-          caption: 'Both clusters are equal again.',
+          caption: 'The clusters match again.',
         },
       ],
     },
@@ -271,8 +273,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-syncpoint-race',
       title: 'The owner dies right after a syncpoint',
       shows:
-        'The owner writes a syncpoint, lets later rows pass, and dies before it saves a later checkpoint. The next owner reaches the same syncpoint again, when ' +
-        'the clusters are no longer equal. It must keep the first record.',
+        'The owner writes a syncpoint, releases later rows, and crashes before it saves a later checkpoint. The next owner reaches the ' +
+'same syncpoint, but by then the downstream has newer data. It must keep the original record.',
       commands: [OWNER_DIES],
       beats: [
         START,
@@ -281,7 +283,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'dies',
           on: { at: OWNER_DIES.at },
           caption:
-            'The owner dies. It had lifted the barrier, so the other capture writes later rows. But the checkpoint in etcd is still at the syncpoint.',
+            'The owner crashes. It had already lifted the barrier, so the other capture is writing later rows, but the checkpoint in etcd is still at the syncpoint.',
         },
         {
           id: 'again',
@@ -298,8 +300,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-flashback',
       title: 'Flashback to the last syncpoint',
       shows:
-        'Upstream is lost. The downstream cluster still has the MVCC versions of the last syncpoint, and FLASHBACK CLUSTER makes them the newest again. It reaches ' +
-        'the same state as an undo, without moving any row out of the stores.',
+        'The upstream is lost. The downstream cluster still has the MVCC versions from the last syncpoint, and FLASHBACK CLUSTER makes ' +
+'them current again. This reaches the same state as undo, without moving any rows out of the stores.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -313,7 +315,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. The last syncpoint names a consistent state that downstream can return to.',
+            'The upstream cluster is lost. The last syncpoint marks a consistent state that the downstream can be restored to.',
         },
         {
           id: 'closes',
@@ -325,7 +327,7 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'done',
           on: { kind: 'recovery.served', nth: 1 },
           caption:
-            'The versions of the syncpoint are the newest again. A client has read all accounts and committed, so the service is back.',
+            'The data is back at the syncpoint. A client has read all accounts and committed a transaction, so service is restored.',
         },
       ],
     },
@@ -337,8 +339,9 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-gc-too-short',
       title: 'Garbage collection has passed the syncpoint',
       shows:
-        'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
-        'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
+        'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default, both are ten ' +
+'minutes. While the operators decide what to do, the last syncpoint’s versions are garbage collected, so neither flashback nor ' +
+'undo can restore it.',
       config: { ...STORY_CONFIG, pd: { ...STORY_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [
         CUT_LINK_COMMAND,
@@ -353,13 +356,13 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'lost',
           on: { at: DISASTER.at },
           caption:
-            'The upstream cluster is gone. Garbage collection continues downstream, because nothing holds it at the last syncpoint.',
+            'The upstream cluster is lost. Garbage collection continues downstream, because nothing stops it at the last syncpoint.',
         },
         {
           id: 'refused',
           on: { kind: 'recovery.refused', nth: 1 },
           caption:
-            'The flashback is refused: the snapshot is older than the GC safe point. No data was touched, and the torn transfers stay torn.',
+            'The flashback is rejected: the snapshot is older than the GC safe point. No data is changed, so the partial transfers remain.',
         },
       ],
     },
@@ -371,8 +374,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-switchover',
       title: 'A planned switchover',
       shows:
-        'The drill that operators practise while both clusters are healthy: stop writes, wait for the checkpoint, reverse the changefeed, and move the ' +
-        'application. Nothing is lost, at the price of a short outage.',
+        'A drill that operators run while both clusters are healthy: stop writes, wait for the checkpoint to catch up, reverse the ' +
+'changefeed, and switch the application over. No data is lost, at the cost of a short outage.',
       commands: [{ at: 3 * US_PER_S, do: 'switchover' }],
       beats: [
         START,
@@ -386,13 +389,13 @@ export const DISASTER_STORIES: readonly Story[] = [
           id: 'equal',
           on: { kind: 'recovery.ended', nth: 1 },
           caption:
-            'Both clusters are equal. The operator removes the changefeed and creates one in the other direction.',
+            'The clusters match. The operator removes the changefeed and creates one in the opposite direction.',
         },
         {
           id: 'serves',
           on: { kind: 'recovery.served', nth: 1 },
           caption:
-            'Money moves again, now in the downstream cluster. The upstream one replicates it, and no transaction was lost.',
+            'Transfers resume on the former downstream cluster, which now replicates to the former upstream. No transaction was lost.',
         },
       ],
     },
@@ -402,8 +405,8 @@ export const DISASTER_STORIES: readonly Story[] = [
     id: 'br-restore-then-follow',
     title: 'Restore a backup, then start a changefeed',
     shows:
-      'A downstream cluster is set up while clients write raw keys upstream. A raw backup is not a snapshot: it has every change up to its backup ts, and ' +
-      'some later ones. A changefeed from that timestamp makes the copy equal.',
+      'A downstream cluster is set up while clients write raw keys upstream. A raw backup is not a snapshot: it contains every change up ' +
+'to its backup ts, plus some later ones. A changefeed that starts from that timestamp brings the downstream in sync.',
     seed: 12,
     untilUs: 10 * US_PER_S,
     cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['h', 'q'], changefeeds: [] },
@@ -430,19 +433,19 @@ export const DISASTER_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Clients put and delete raw keys. The downstream cluster is empty, and no changefeed runs.',
+        caption: 'Clients put and delete raw keys. The downstream cluster is empty, and there is no changefeed yet.',
       },
       {
         id: 'saved',
         on: { kind: 'backup.ended', nth: 1 },
         caption:
-          'The backup has read each Region at a different moment. It is complete up to its backup ts, half a second ago.',
+          'The backup read each Region at a different time. It is complete up to its backup ts, half a second ago.',
       },
       {
         id: 'restored',
         on: { kind: 'backup.restored', nth: 1 },
         caption:
-          'The backup is restored. The downstream cluster lacks newer values, and has keys that were deleted since.',
+          'The backup is restored. The downstream cluster is missing newer values, and still has keys that have since been deleted.',
       },
       {
         id: 'follows',
@@ -453,7 +456,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       {
         id: 'equal',
         on: { kind: 'run.drained', nth: 1 },
-        caption: 'Both clusters hold the same keys and values.',
+        caption: 'Both clusters now have the same keys and values.',
       },
     ],
   }),

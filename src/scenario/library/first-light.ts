@@ -6,8 +6,8 @@ export const systemTourStory = defineStory({
   id: 'first-light',
   title: 'First light: a tour of the whole system',
   shows:
-    'Three zones replicate six Regions while two captures copy every change to a downstream cluster. The script transfers a leader, splits and merges Regions, ' +
-    'and kills a capture and a store. The latency chart shows what each step costs.',
+    'Six Regions are replicated across three zones, and two captures stream every change to a downstream cluster. The script transfers ' +
+'a leader, splits and merges Regions, and kills a capture and a store. The latency chart shows the impact of each step.',
   seed: 7,
   cluster: {
     azs: FOUR_ZONES,
@@ -47,7 +47,7 @@ export const systemTourStory = defineStory({
       id: 'welcome',
       on: { at: 0 },
       caption:
-        'A Region is a range of keys, with one replica in each zone. The moving marks are the real messages of a running system, slowed down.',
+        'A Region is a range of keys, with one replica in each zone. The moving markers are the system’s actual messages, in slow motion.',
     },
     {
       id: 'first-leader',
@@ -55,22 +55,22 @@ export const systemTourStory = defineStory({
       // seconds to read the welcome.
       on: { at: 800 * US_PER_MS },
       caption:
-        'Every Region is a Raft group of its own. A replica asks for votes, and with a majority it becomes the leader and takes the writes.',
+        'Each Region is its own Raft group. A replica requests votes, and with a majority it becomes the leader and handles writes.',
       tryNext: 'kill process=store-3',
     },
     {
       id: 'first-ack',
       on: { kind: 'client.acked', nth: 60 },
       caption:
-        'Clients get their answers. The leader stamps each write, replicates it to the other zones, and acknowledges it once two of three disks have it.',
+        'Writes are succeeding. The leader timestamps each one, replicates it to the other zones, and acknowledges it once two of three disks have it.',
       tryNext: 'put key=g value=hello',
     },
     {
       id: 'captured',
       on: { kind: 'changefeed.checkpoint', nth: 12 },
       caption:
-        'The tide shows each Region’s resolved ts: no older write can still arrive. The downstream cluster has everything up to the checkpoint. The gap from there ' +
-        'to now is what a disaster would lose.',
+        'A Region’s resolved ts is a watermark: no older write can still arrive. The downstream has everything up to the checkpoint. A ' +
+'disaster would lose the changes since then.',
     },
     {
       id: 'transfer',
@@ -90,32 +90,32 @@ export const systemTourStory = defineStory({
       id: 'capture-down',
       on: { at: 26 * US_PER_S },
       caption:
-        'Capture A is killed. Nobody notices until its lease in etcd expires. Writes go on while the checkpoint of its spans stands still, so the lag climbs.',
+        'Capture A is killed, which goes undetected until its etcd lease expires. Writes continue, but its spans’ checkpoint stops advancing, so the lag grows.',
     },
     {
       id: 'capture-gone',
       on: { kind: 'owner.elected', nth: 2 },
       caption:
-        'The lease has expired. Capture B becomes the owner and resumes the orphaned spans from the checkpoint: some changes are sent twice, none is lost.',
+        'The lease has expired. Capture B becomes the owner and resumes A’s spans from the checkpoint. Some changes are sent twice, but none are lost.',
     },
     {
       id: 'capture-back',
       on: { at: 38 * US_PER_S },
       caption:
-        'Capture A restarts with a new identity, so the cluster ignores any late message from its former self.',
+        'Capture A restarts with a new ID, so the cluster ignores any delayed messages from the old process.',
       tryNext: 'resignOwner',
     },
     {
       id: 'merge',
       on: { at: 48 * US_PER_S },
       caption:
-        'Region 3 is merged into its right neighbour. It stops taking writes. On each store, the neighbour waits until the local replica has caught up, then takes over the range.',
+        'Region 3 stops accepting writes and merges into its right neighbor. On each store, the neighbor waits for the local replica to catch up, then absorbs its range.',
     },
     {
       id: 'merged',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'The merge is done. The surviving leader fetches fresh timestamps, for the same reason as after a transfer.',
+        'The merge is done. The surviving leader flushes its TSO cache, for the same reason as after a leader transfer.',
       tryNext: 'splitRegion region=4',
     },
     {
@@ -128,7 +128,7 @@ export const systemTourStory = defineStory({
       id: 'store-back',
       on: { at: 62 * US_PER_S },
       caption:
-        'Store 2 restarts with what was on its disk, and catches up from the leaders. Now it is your turn: break something.',
+        'Store 2 restarts from the data on its disk, and catches up from the leaders. Now it’s your turn: break something.',
       tryNext: 'killAz az=az-3',
     },
   ],

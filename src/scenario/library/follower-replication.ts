@@ -34,9 +34,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-three-az-learners',
     title: 'Follower replication: one copy per zone',
     shows:
-      'Every zone holds a voter and a TiFlash learner. Normally the leader sends each write to four replicas in other zones, and the ' +
-      'provider bills every byte. Here it sends one copy to each zone, and the voter there, the agent, relays it. That halves the cross-zone traffic, and delays the ' +
-      'learners by a fraction of a millisecond.',
+      'Every zone has a voter and a TiFlash learner. Normally the leader sends each write to four replicas in other zones, and the cloud ' +
+'provider charges for every byte. Here it sends one copy to each zone, where the voter acts as an agent and relays it. That halves ' +
+'cross-AZ traffic, and delays the learners by a fraction of a millisecond.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
     workload: [WRITE_WORKLOAD],
@@ -45,18 +45,18 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Stores 1, 2 and 3 hold voters. Stores 4, 5 and 6 hold TiFlash learners.',
+        caption: 'The voters are on stores 1, 2 and 3. The TiFlash learners are on stores 4, 5 and 6.',
       },
       {
         id: 'relayed',
         on: { at: atSeconds(1.5) },
         caption:
-          'The leader sends each write once to each other zone. The voter there, the agent, relays it to the learner, and each replica acknowledges directly to the leader.',
+          'The leader sends one copy of each write to each remote zone. The voter there, the agent, relays it to the learner. Each replica acknowledges directly to the leader.',
       },
       {
         id: 'agent',
         on: { at: atSeconds(3) },
-        caption: 'A learner is never an agent. Try what happens when the voter in its zone dies.',
+        caption: 'A learner cannot be an agent. Kill the voter in its zone and see what happens.',
         tryNext: 'kill process=store-2',
       },
     ],
@@ -65,14 +65,15 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-2-2-1',
     title: 'Five voters in three zones',
     shows:
-      'Zones 1 and 2 hold two voters each, and zone 3 holds one. With the leader in zone 1, a write crosses zones twice instead of three times. The leader, ' +
-      'its neighbour and the first remote replica form the majority, so commits take no longer. With the leader in zone 3, two copies do the work of four.',
+      'AZ 1 and AZ 2 have two voters each, and AZ 3 has one. With the leader in AZ 1, a write crosses zones twice instead of three ' +
+'times. The leader, its local follower and the first remote replica form a majority, so commit latency is unchanged. With the ' +
+'leader in AZ 3, it sends two copies instead of four.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [WRITE_WORKLOAD],
     commands: [{ at: atSeconds(4), do: 'transferLeader', region: 1, store: 5 }],
     beats: [
-      { id: 'start', on: { at: 0 }, caption: 'Five replicas: 2 + 2 + 1. Store 1 leads.' },
+      { id: 'start', on: { at: 0 }, caption: 'Five replicas are placed 2 + 2 + 1. Store 1 is the leader.' },
       {
         id: 'relayed',
         on: { at: atSeconds(1.5) },
@@ -82,7 +83,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'moved',
         on: { kind: 'raft.agent-changed', nth: 3 },
-        caption: 'The leader is in zone 3 now, so both other zones have an agent.',
+        caption: 'The leader is now in AZ 3, so both other zones have an agent.',
       },
     ],
   }),
@@ -90,8 +91,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-agent-crash',
     title: 'The agent crashes',
     shows:
-      'Store 3 relays its zone’s writes to store 4, and crashes. The entries that it had not forwarded are lost, while the leader believes them in flight. ' +
-      'Store 4 rejects the next append, so the leader fills the gap within two round trips and serves store 4 directly. No acknowledged write is lost.',
+      'Store 3, which relays its zone’s writes to store 4, crashes. The entries that it had not forwarded are lost, while the leader ' +
+'considers them in flight. Store 4 rejects the next append, so the leader fills the gap within two round trips and replicates to ' +
+'store 4 directly. No acknowledged write is lost.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [{ ...WRITE_WORKLOAD, threads: 12 }],
@@ -103,28 +105,29 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 3 receives the writes for zone 2, and relays them to store 4.',
+        caption: 'Store 3 receives the writes for AZ 2, and relays them to store 4.',
       },
       {
         id: 'crashed',
         on: { kind: 'process.crashed', nth: 1, process: 'store-3' },
         caption:
-          'Store 3 is gone, with the entries that it had not relayed. The leader sees the broken connection at once, and now serves store 4 directly.',
+          'Store 3 is down, and the entries that it had not relayed are lost. The leader immediately detects the broken connection, and replicates to store 4 directly.',
       },
       {
         id: 'back',
         on: { kind: 'process.started', nth: 2, process: 'store-3' },
-        caption: 'Store 3 is back. Once it has caught up, one copy serves the zone again.',
+        caption: 'Store 3 is back. Once it catches up, the zone needs only one copy again.',
       },
     ],
   }),
   scriptedStory({
     id: 'fr-agent-partition',
-    title: 'The agent is cut off',
+    title: 'The agent is partitioned from the leader',
     shows:
-      'The link between the leader and store 3 silently drops everything. The leader keeps sending store 3 the writes for store 4, which is healthy but gets ' +
-      'none. Each heartbeat finds store 4 behind and catches it up, until the leader gives up on store 3. That is the proposed design; with ' +
-      'config.replication.afterMiss=direct, the leader serves store 4 directly after the first gap.',
+      'The link between the leader and store 3 silently drops all packets. The leader keeps routing store 4’s writes through store 3, so ' +
+'store 4 is healthy but does not receive them. Each heartbeat finds store 4 behind and catches it up, until the leader stops using ' +
+'store 3. That is the proposed design; with config.replication.afterMiss=direct, the leader replicates to store 4 directly after ' +
+'the first gap.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, afterMiss: 'again' },
@@ -136,18 +139,18 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 3 receives the writes for zone 2, and relays them to store 4.',
+        caption: 'Store 3 receives the writes for AZ 2, and relays them to store 4.',
       },
       {
         id: 'cut',
         on: { at: atSeconds(3) },
         caption:
-          'The link between stores 1 and 3 is cut. Store 4 still hears from the leader, but its writes come through store 3, so it lags until each heartbeat.',
+          'Stores 1 and 3 are partitioned. Store 4 can still reach the leader, but its writes are routed through store 3, so it only catches up at each heartbeat.',
       },
       {
         id: 'healed',
         on: { at: atSeconds(5.5) },
-        caption: 'The link is back. Once store 3 has caught up, one copy serves the zone again.',
+        caption: 'The partition heals. Once store 3 catches up, the zone needs only one copy again.',
       },
     ],
   }),
@@ -155,9 +158,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-async-fetch',
     title: 'An agent reads its log from disk',
     shows:
-      'Store 5 was down for two seconds and lacks hundreds of entries. The leader asks store 2, in the same zone, to send them. Store 2 has them only on ' +
-      'disk, so it must read them first. TiKV drops such reads on a replica that does not lead. With config.replication.logReads=dropped nothing arrives, and ' +
-      'at the next heartbeat the leader sends it all across zones.',
+      'Store 5 was down for two seconds and is missing hundreds of entries. The leader asks store 2, in the same zone, to send them. ' +
+'Store 2 must first read them from disk, but TiKV drops such reads on a replica that is not the leader. With ' +
+'config.replication.logReads=dropped, the entries never arrive, and at the next heartbeat the leader sends them all across zones.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: atSeconds(0.002) },
@@ -172,7 +175,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 2 relays its zone’s writes to store 5, which holds a learner.',
+        caption: 'Store 2 relays its zone’s writes to the learner on store 5.',
       },
       {
         id: 'away',
@@ -183,17 +186,17 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         id: 'back',
         on: { kind: 'process.started', nth: 2, process: 'store-5' },
         caption:
-          'Store 5 is back. It gets the missing entries from its neighbour instead of the leader, so none crosses zones a second time.',
+          'Store 5 is back. It gets the missing entries from store 2 instead of the leader, so they do not cross zones again.',
       },
     ],
   }),
   scriptedStory({
     id: 'fr-zone-change',
-    title: 'A replica moves, and a store is mislabelled',
+    title: 'A replica moves, and a store is mislabeled',
     shows:
-      'A replica moves from zone 2 to zone 3, and the agents adapt. Then an operator mislabels store 6 as being in the leader’s zone. Once the stores have ' +
-      'refreshed their labels from PD, the leader sends store 6 every write directly. Labels decide who relays, but the bill depends on where a machine ' +
-      'really is.',
+      'A replica moves from AZ 2 to AZ 3, and the agents adapt. Then an operator mislabels store 6 as being in the leader’s zone. Once ' +
+'the stores refresh their labels from PD, the leader sends every write to store 6 directly. Labels determine who relays, but ' +
+'traffic cost depends on a machine’s actual location.',
     config: BROADCAST,
     cluster: { ...TWO_TWO_ONE, stores: [...TWO_TWO_ONE.stores, { az: 'az-3' }] },
     workload: [{ ...WRITE_WORKLOAD, endAtUs: atSeconds(9) }],
@@ -206,29 +209,30 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Two replicas in zones 1 and 2, one in zone 3. Store 6 is empty.',
+        caption: 'AZ 1 and AZ 2 have two replicas each, and AZ 3 has one. Store 6 is empty.',
       },
       {
         id: 'moved',
         on: { kind: 'pd.operator-finished', nth: 1 },
         caption:
-          'PD has moved a replica. A remote zone with two replicas uses an agent, and the leader serves a single one directly.',
+          'PD has moved a replica. A remote zone with two replicas uses an agent; a zone with one gets writes directly from the leader.',
       },
       {
         id: 'labelled',
         on: { at: atSeconds(5) },
         caption:
-          'PD is told that store 6 is in zone 1, and the stores learn that within a second. A leader in zone 1 then treats store 6 as local, and sends it every ' +
-          'write directly, across zones.',
+          'Store 6 is labeled as AZ 1 in PD, and the stores pick that up within a second. A leader in AZ 1 then treats store 6 as local, and ' +
+'sends it every write directly, across zones.',
       },
     ],
   }),
   scriptedStory({
     id: 'fr-vs-leader',
-    title: 'Follower replication halves the cross-zone bill',
+    title: 'Follower replication halves cross-AZ traffic',
     shows:
-      'Three voters and three learners under a steady load, with and without follower replication (config.replication.mode). Writes are answered as fast, ' +
-      'with half the bytes between zones. The price is freshness: learners in other zones are one local hop further away.',
+      'Three voters and three learners run under a steady load, with and without follower replication (config.replication.mode). Write ' +
+'latency is the same, with half the cross-AZ traffic. The cost is freshness: learners in remote zones get each write one local hop ' +
+'later.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
     workload: [{ ...WRITE_WORKLOAD, thinkUs: 20_000, endAtUs: atSeconds(18) }],
@@ -238,18 +242,18 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Each zone holds a voter and a learner. The provider bills every byte that crosses zones.',
+        caption: 'Each zone has a voter and a learner. The cloud provider charges for every byte that crosses zones.',
       },
       {
         id: 'links',
         on: { at: atSeconds(2) },
         caption:
-          'The leader sends each write to each other zone once, and a follower there relays it. Without agents, it sends it twice.',
+          'The leader sends one copy of each write to each remote zone, where a follower relays it. Without agents, it sends two.',
       },
       {
         id: 'end',
         on: { at: atSeconds(18) },
-        caption: 'Same throughput and latency, about half the cross-zone traffic.',
+        caption: 'Throughput and latency are the same, with about half the cross-AZ traffic.',
       },
     ],
   }),
@@ -257,9 +261,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-own-ack',
     title: 'An agent must not acknowledge for others',
     shows:
-      'Store 3 relays writes to store 4, but their link is cut, and the other followers are unreachable too. A replica may acknowledge only for itself ' +
-      '(R-RELAY-OWN-ACK). If store 3 also acknowledged for store 4, the leader would count a majority that does not exist, and the next leader would lack an ' +
-      'acknowledged write.',
+      'Store 3 relays writes to store 4, but the two are partitioned, and the other followers are unreachable too. A replica may only ' +
+'acknowledge for itself (R-RELAY-OWN-ACK). If store 3 also acknowledged for store 4, the leader would count a majority that does ' +
+'not exist, and the next leader would be missing an acknowledged write.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [],
@@ -284,7 +288,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'cut',
         on: { at: atSeconds(1.5) },
-        caption: 'From now on, the entries of store 1 reach only store 3.',
+        caption: 'From now on, store 1’s entries only reach store 3.',
       },
       {
         id: 'dark',
@@ -303,9 +307,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-late-read',
     title: 'Relaying for a deposed leader',
     shows:
-      'Store 5 was down. The leader, store 1, asks store 2 to send it the missing entries, and reading them from disk takes four seconds. Meanwhile store 1 ' +
-      'dies and store 3 is elected, so the request is void (R-RELAY-TERM). If store 2 sent the entries anyway, store 5 would follow a deposed leader and ' +
-      'could overwrite entries that the new one relies on.',
+      'Store 5 was down. The leader, store 1, asks store 2 to send it the missing entries, and reading them from disk takes four ' +
+'seconds. Meanwhile store 1 crashes and store 3 is elected, so the request is no longer valid (R-RELAY-TERM). If store 2 sent the ' +
+'entries anyway, store 5 would follow a deposed leader and could overwrite entries that the new leader relies on.',
     config: {
       ...BROADCAST,
       // Log GC is slowed along with the disk, because the entries being read must still be in the log.
@@ -326,7 +330,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Store 2 relays its zone’s writes to store 5, which holds a learner.',
+        caption: 'Store 2 relays its zone’s writes to the learner on store 5.',
       },
       { id: 'away', on: { at: atSeconds(1) }, caption: 'Store 5 is down, and misses the next writes.' },
       {
@@ -339,13 +343,13 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         id: 'dead',
         on: { kind: 'process.crashed', nth: 1, process: 'store-1' },
         caption:
-          'Store 1 is dead. Store 2 is still reading entries that it was to send on behalf of store 1.',
+          'Store 1 is down. Store 2 is still reading the entries to send on its behalf.',
       },
       {
         id: 'read',
         on: { at: atSeconds(6.5) },
         caption:
-          'After four seconds the read is done. The leader that asked for it has been replaced, so store 2 sends none of it.',
+          'The read finishes after four seconds. The leader that requested it has been replaced, so store 2 does not send the entries.',
       },
     ],
   }),
@@ -353,8 +357,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-trouble',
     title: 'Playground: follower replication',
     shows:
-      'Five voters and a learner in three zones, with logs so short that a replica that was down needs a snapshot from its neighbour. Sweep it with ' +
-      '--nemesis: agents die, are cut off and get wrong labels, and in the end all replicas must hold the same log and data.',
+      'Five voters and a learner run in three zones, with logs so short that a replica that was down needs a snapshot from a peer in its ' +
+'zone. Sweep it with --nemesis: agents are killed, isolated and mislabeled, and all replicas must end up with the same log and ' +
+'data.',
     config: {
       ...BROADCAST,
       raft: { ...BROADCAST.raft, logGcCountLimit: 60 },
@@ -379,7 +384,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Stores 3, 4 and 6 are in zone 2. One of them receives each write and relays it. Break something.',
+          'Stores 3, 4 and 6 are in AZ 2. One of them receives each write and relays it. Try breaking something.',
         tryNext: 'kill process=store-3',
       },
       {
@@ -391,7 +396,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         id: 'over',
         on: { kind: 'workload.finished', nth: 1 },
         caption:
-          'The load has ended. Once every fault is healed, all replicas of a Region reach the same log and data.',
+          'The workload has finished. Once every fault is healed, all replicas of a Region converge on the same log and data.',
       },
     ],
   }),

@@ -5,8 +5,9 @@ export const forgottenLeaseStory = scriptedStory({
   id: 'forgotten-lease',
   title: 'A restarted store forgets a lease',
   shows:
-    'While the leader’s lease lasts, its followers elect no other leader. Store 3 restarts and remembers its term and vote, but not the lease. If it voted ' +
-    'at once, store 2 could lead and take writes while store 1 still serves reads. So a restarted store grants no vote for one election timeout.',
+    'While the leader’s lease is valid, its followers do not elect another leader. Store 3 restarts and recovers its term and vote, ' +
+'but not the lease. If it voted immediately, store 2 could become leader and accept writes while store 1 is still serving reads. ' +
+'So a restarted store does not vote for one election timeout.',
   seed: 3,
   cluster: { splitKeys: [] },
   workload: [],
@@ -34,12 +35,12 @@ export const forgottenLeaseStory = scriptedStory({
   ],
   untilUs: atSeconds(8),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads the Region of key a.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 is the leader for key a.' },
     {
       id: 'asks',
       on: { at: atSeconds(3.5) },
       caption:
-        'Store 2 cannot reach store 1, and asks store 3 for its vote. Store 3 still hears from the leader and refuses.',
+        'Store 2 cannot reach store 1, and requests store 3’s vote. Store 3 is still hearing from the leader, so it rejects the request.',
     },
     {
       id: 'back',

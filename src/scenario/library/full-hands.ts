@@ -7,9 +7,9 @@ export const unsentRowsCrashStory = defineStory({
   id: 'full-hands',
   title: 'A capture dies with unsent rows',
   shows:
-    'The link from capture B to the downstream cluster is slow, so changes pile up in its sink. The span’s resolved ts advances, but the checkpoint waits for ' +
-    'what is flushed (R-CKPT-AFTER-FLUSH). Then B dies. Capture A must resume from the checkpoint (R-REDISPATCH-FROM-CKPT), because only B had the rows ' +
-    'between there and the resolved ts.',
+    'The link from capture B to the downstream cluster is slow, so changes pile up in its sink. The span’s resolved ts advances, but ' +
+'the checkpoint only covers flushed rows (R-CKPT-AFTER-FLUSH). Then B crashes. Capture A must resume from the checkpoint ' +
+'(R-REDISPATCH-FROM-CKPT), because only B had the rows between the checkpoint and the resolved ts.',
   seed: 11,
   cluster: {
     ...CDC_CLUSTER,
@@ -39,24 +39,24 @@ export const unsentRowsCrashStory = defineStory({
       id: 'slow',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The link from capture B to the downstream cluster gets two seconds slower. B keeps receiving rows, but the checkpoint waits until they are acknowledged.',
+        'Latency from capture B to the downstream rises by two seconds. B keeps receiving rows, but the checkpoint waits until they are acknowledged.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'Capture B dies, and loses every row that it had received but not sent.',
+      caption: 'Capture B crashes, and loses every row that it had received but not sent.',
     },
     {
       id: 'gone',
       on: { kind: 'capture.gone', nth: 1 },
       caption:
-        'The dead capture’s lease has expired. Capture A takes over the span and resumes from the checkpoint: some changes are written twice, none is lost.',
+        'Capture B’s lease has expired. Capture A takes over the span and resumes from the checkpoint. Some changes are written twice, but none are lost.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Both clusters are equal. Without either of the two rules, the checkpoint passes B’s unsent rows, or they are never written.',
+        'The clusters match. If either rule is disabled, the checkpoint passes B’s unsent rows, or they are never written.',
     },
   ],
   untilUs: 10 * US_PER_S,

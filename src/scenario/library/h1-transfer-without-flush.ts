@@ -4,8 +4,8 @@ export const transferWithoutFlushStory = staleTsCacheStory({
   id: 'h1-transfer-without-flush',
   title: 'A new leader must flush its cached timestamps',
   shows:
-    'Store 2 takes over Region 1 while its cached timestamps are older than those that store 1 has used. It must discard them first (R-FLUSH-LEADER). ' +
-    'Otherwise the second write of key a gets the smaller timestamp, and a read returns the first.',
+    'Store 2 becomes leader of Region 1 while its cached timestamps are older than those that store 1 has used. It must flush its TSO ' +
+'cache first (R-FLUSH-LEADER). Otherwise the second write to key a gets the smaller timestamp, and a read returns the first value.',
   then: [
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_300), do: 'put', key: 'a', value: 'v2' },
@@ -20,12 +20,12 @@ export const transferWithoutFlushStory = staleTsCacheStory({
     {
       id: 'flushed',
       on: { kind: 'ts.synced', nth: 3 },
-      caption: 'Store 2 has replaced its cached timestamps with fresh ones. Only now does it take writes.',
+      caption: 'Store 2 has flushed its TSO cache and fetched new timestamps. Only now does it accept writes.',
     },
     {
       id: 'beat-4',
       on: { kind: 'client.acked', nth: 3 },
-      caption: 'The read is answered. It must return the second write.',
+      caption: 'The read completes. It must return the second write.',
     },
   ],
 });

@@ -4,8 +4,9 @@ export const failedFlushStory = timestampStory({
   id: 'h10-failed-flush',
   title: 'A failed flush must still clear the cache',
   shows:
-    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its flush fails. It must discard its cache anyway (R-CLEAR-ON-FAILED-FLUSH). Writes to all ' +
-    'its Regions then get no timestamps until PD is back, which trades availability for order.',
+    'Store 2 becomes leader of Region 1 while it cannot reach PD, so its timestamp flush fails. It must discard its TSO cache anyway ' +
+'(R-CLEAR-ON-FAILED-FLUSH). Writes to all its Regions are then blocked until PD is reachable, which trades availability for ' +
+'correct ordering.',
   untilUs: ms(8_000),
   commands: [
     cutFromPd(2, ms(2_900)),
@@ -20,22 +21,22 @@ export const failedFlushStory = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption: 'Store 2 leads Region 2, and has more than a second’s worth of timestamps cached.',
+      caption: 'Store 2 is the leader of Region 2, and has more than a second’s worth of timestamps cached.',
     },
     {
       id: 'beat-2',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 is about to lead Region 1 as well, and its link to PD is cut.',
+      caption: 'Store 2 is about to become leader of Region 1 too, and is partitioned from PD.',
     },
     {
       id: 'beat-3',
       on: { kind: 'ts.flush-failed', nth: 1 },
-      caption: 'The flush fails. Store 2 discards its cache, so writes to Region 2 get no timestamps either.',
+      caption: 'The flush fails. Store 2 discards its cache, so writes to Region 2 cannot get timestamps either.',
     },
     {
       id: 'beat-4',
       on: { kind: 'fault.healed', nth: 1 },
-      caption: 'The link is back. Store 2 stamps nothing until it has fresh timestamps.',
+      caption: 'The partition heals. Store 2 does not accept writes until it has new timestamps.',
     },
   ],
 });

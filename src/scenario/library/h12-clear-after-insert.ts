@@ -13,8 +13,8 @@ export const clearAfterInsertStory = staleTsCacheStory({
   id: 'h12-clear-after-insert',
   title: 'A flush must replace the cache atomically',
   shows:
-    'Store 2 flushes. A bug could insert the fresh batch first and discard the old ones a moment later, so that writes in between get old timestamps. ' +
-    'Discarding and inserting must be one step (R-CLEAR-INSERT-ATOMIC).',
+    'Store 2 flushes its TSO cache. A buggy flush could insert the new batch first and discard the old ones later, so writes in ' +
+'between would get old timestamps. Discarding and inserting must be atomic (R-CLEAR-INSERT-ATOMIC).',
   then: [
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
     ...WRITE_BURST,

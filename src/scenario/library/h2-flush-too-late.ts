@@ -5,8 +5,9 @@ export const flushTooLateStory = staleTsCacheStory({
   id: 'h2-flush-too-late',
   title: 'A write slips in before the flush',
   shows:
-    'Store 2 leads Region 1 and has asked PD for fresh timestamps over a slow link. It must reject writes until they arrive (R-SYNC-GATE). Without that ' +
-    'rule, or with config.causalTs.flushOn=leader, a write in between is stamped from the old cache.',
+    'Store 2 has become leader of Region 1, and has requested new timestamps from PD over a slow link. It must reject writes until ' +
+'they arrive (R-SYNC-GATE). Without that rule, or with config.causalTs.flushOn=leader, a write in between gets a timestamp from ' +
+'the old cache.',
   then: [
     {
       at: ms(3_050),
@@ -25,7 +26,7 @@ export const flushTooLateStory = staleTsCacheStory({
       id: 'beat-3',
       on: { kind: 'raw.refused', nth: 1, process: 'store-2' },
       caption:
-        'Store 2 leads, but its cache is stale, so it answers MaxTimestampNotSynced. The client retries.',
+        'Store 2 is the leader, but its TSO cache is stale, so it returns MaxTimestampNotSynced. The client retries.',
     },
     {
       id: 'beat-4',

@@ -14,11 +14,12 @@ const slowLinkCommand = (from: string, to: string, addMs: number): ScenarioComma
 /** The story of migration#196: a store flushes its timestamp cache before it has won the election. */
 export const flushTooEarlyStory = timestampStory({
   id: 'h3-flush-too-early',
-  title: 'A flush before the election is won',
+  title: 'A timestamp flush before winning the election',
   shows:
-    'Store 2 campaigns for Region 1, but its vote requests are slow. Store 1 still leads and publishes a resolved ts. A flush during the campaign would be ' +
-    'older than that, so it must come after the election. Set config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe ' +
-    'interval (R-SAFE-INTERVAL) saves the row, because it resubscribes from three seconds earlier.',
+    'Store 2 campaigns for Region 1, but its vote requests are slow. Store 1 is still the leader and publishes a resolved ts. ' +
+'Timestamps fetched during the campaign would be older than that, so the flush must come after the election. Set ' +
+'config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe interval (R-SAFE-INTERVAL) prevents data ' +
+'loss, because the capture resubscribes from three seconds earlier.',
   config: {
     ...STORY_CONFIG,
     causalTs: { ...STORY_CONFIG.causalTs, allocAheadUs: ms(3_000) },
@@ -43,7 +44,7 @@ export const flushTooEarlyStory = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption: 'Each store leads one of three Regions, and a capture subscribes to all of them.',
+      caption: 'Each store is the leader of one of three Regions, and a capture subscribes to all of them.',
     },
     {
       id: 'beat-2',
@@ -54,13 +55,13 @@ export const flushTooEarlyStory = timestampStory({
       id: 'beat-3',
       on: { kind: 'ts.synced', nth: 5 },
       caption:
-        'Store 1 becomes leader of Region 3 too, and flushes. Its timestamps are now fresh, and so is its next resolved ts for Region 1.',
+        'Store 1 becomes leader of Region 3 too, and flushes its TSO cache. Its next resolved ts for Region 1 uses the new timestamps.',
     },
     {
       id: 'beat-4',
       on: { kind: 'client.acked', nth: 1 },
       caption:
-        'Store 2 flushed only after it had won, so its first write is newer than any resolved ts of store 1.',
+        'Store 2 flushed its TSO cache only after winning, so its first write is newer than any resolved ts from store 1.',
     },
   ],
 });

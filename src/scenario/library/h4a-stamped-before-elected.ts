@@ -3,10 +3,11 @@ import { STALE_CACHE_CAPTIONS, cutFromPd, healLinkToPd, ms, timestampStory } fro
 /** The first story of tikv#13520: a write is stamped by a follower, and proposed after it has become leader. */
 export const stampedBeforeElectedStory = timestampStory({
   id: 'h4a-stamped-before-elected',
-  title: 'Stamped by a follower, proposed by a leader',
+  title: 'Timestamped as a follower, proposed as the leader',
   shows:
-    'A client sends a write to store 2 before that store leads. It must be rejected (R-SYNC-GATE). In TiKV 6.3 the storage layer stamped it from a stale ' +
-    'cache without checking leadership, and the raftstore accepted it after the election.',
+    'A client sends a write to store 2 before that store is the leader. The write must be rejected (R-SYNC-GATE). In TiKV 6.3, the ' +
+'storage layer assigned it a timestamp from a stale cache without checking leadership, and raftstore accepted it after the ' +
+'election.',
   commands: [
     cutFromPd(2),
     { at: ms(3_000), do: 'put', key: 'a', value: 'v1' },
@@ -29,13 +30,13 @@ export const stampedBeforeElectedStory = timestampStory({
       id: 'beat-3',
       on: { kind: 'raw.refused', nth: 1 },
       caption:
-        'A second write of key a reaches store 2, which does not lead yet. It answers NotLeader, and stamps nothing.',
+        'A second write to key a reaches store 2, which is not the leader yet. It returns NotLeader without assigning a timestamp.',
     },
     {
       id: 'beat-4',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-2' },
       caption:
-        'Now store 2 is elected. It refused the early write, so it proposes nothing with a stale timestamp.',
+        'Now store 2 is elected. It rejected the early write, so it never proposes a stale timestamp.',
     },
   ],
 });

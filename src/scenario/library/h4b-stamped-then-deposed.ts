@@ -4,10 +4,11 @@ import { ms, timestampStory } from './timestamps-setup.ts';
 /** The second story of tikv#13520: a write is stamped in one term, and proposed in a later one. */
 export const stampedThenDeposedStory = timestampStory({
   id: 'h4b-stamped-then-deposed',
-  title: 'Stamped in one term, proposed in another',
+  title: 'Timestamped in one term, proposed in another',
   shows:
-    'A write is stamped on store 1 and stalls before it is proposed. Leadership moves to store 2, which publishes a resolved ts, and back. The old write ' +
-    'must be rejected (R-TERM-CHECK). No client would notice it, but it would land below the resolved ts.',
+    'A write gets its timestamp on store 1, then stalls before it is proposed. Leadership moves to store 2, which publishes a resolved ' +
+'ts, and then moves back. The old write must be rejected (R-TERM-CHECK). Clients would not notice if it succeeded, but it would ' +
+'commit below the resolved ts.',
   cluster: CDC_CLUSTER,
   untilUs: ms(7_000),
   commands: [
@@ -29,22 +30,22 @@ export const stampedThenDeposedStory = timestampStory({
     {
       id: 'beat-2',
       on: { kind: 'command.applied', nth: 2 },
-      caption: 'Store 1 stamps a write of key a, which then waits for the busy storage worker.',
+      caption: 'Store 1 assigns a timestamp to a write to key a, which then waits for the busy storage worker.',
     },
     {
       id: 'beat-3',
       on: { kind: 'raft.transfer-started', nth: 1, region: 1 },
-      caption: 'Store 2 takes over. Once it publishes a resolved ts, no older write may follow.',
+      caption: 'Store 2 becomes leader. Once it publishes a resolved ts, no older write may follow.',
     },
     {
       id: 'beat-4',
       on: { kind: 'ts.synced', nth: 5 },
-      caption: 'Store 1 leads again, two terms later. The old write still waits.',
+      caption: 'Store 1 is the leader again, two terms later. The old write is still waiting.',
     },
     {
       id: 'rejected',
       on: { kind: 'raw.refused', nth: 1 },
-      caption: 'The old write resumes. Its term is over, so store 1 rejects it with StaleCommand.',
+      caption: 'The old write resumes. The term has changed, so store 1 rejects it with StaleCommand.',
     },
   ],
 });

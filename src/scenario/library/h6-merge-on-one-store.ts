@@ -3,10 +3,10 @@ import { cutFromPd, healLinkToPd, ms, timestampStory } from './timestamps-setup.
 /** The control case for `h5-merge-without-flush`: one store leads both Regions, so the merge needs no flush. */
 export const mergeOnOneStoreStory = timestampStory({
   id: 'h6-merge-on-one-store',
-  title: 'A merge of two Regions that one store leads',
+  title: 'Merging two Regions with leaders on one store',
   shows:
-    'A control for the merge without a flush. The leadership of Region 1 first moves to store 2, which flushes then. The merge needs no flush of its own, ' +
-    'so R-FLUSH-MERGE is off and nothing breaks.',
+    'The control case for a merge without a timestamp flush. Region 1’s leader is first transferred to store 2, which flushes its TSO ' +
+'cache at that point. The merge does not need another flush, so disabling R-FLUSH-MERGE is harmless here.',
   rules: { off: ['R-FLUSH-MERGE'] },
   commands: [
     cutFromPd(2),
@@ -22,17 +22,17 @@ export const mergeOnOneStoreStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Store 1 leads Region 1. Early on, store 2 loses its link to PD, so its cached timestamps grow stale.',
+        'Store 1 is the leader of Region 1. Store 2 soon loses its link to PD, so its cached timestamps become stale.',
     },
     {
       id: 'beat-2',
       on: { kind: 'ts.synced', nth: 3 },
-      caption: 'Store 2 becomes leader of Region 1, and flushes its cache.',
+      caption: 'Store 2 becomes leader of Region 1, and flushes its TSO cache.',
     },
     {
       id: 'beat-3',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Both Regions had the same leader, so no other store has stamped these keys since the flush.',
+      caption: 'Both leaders were on the same store, so no other store has written these keys since the flush.',
     },
   ],
 });

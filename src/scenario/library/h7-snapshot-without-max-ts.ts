@@ -22,23 +22,23 @@ export const snapshotWithoutMaxTsStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Four stores, each with its own clock. Early on, store 4 loses its link to PD, and its clock stops.',
+        'Each of the four stores has its own clock. Store 4 soon loses its link to PD, and its clock stops.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
+      caption: 'Store 1 timestamps the first write to key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'raft.snapshot-applied', nth: 1, process: 'store-4' },
-      caption: 'Store 4 has the data of Region 1 from a snapshot, without any of its log entries.',
+      caption: 'Store 4 has received Region 1’s data in a snapshot, without any of its log entries.',
     },
     {
       id: 'beat-4',
       on: { kind: 'ts.led', nth: 3 },
       caption:
-        'Store 4 leads now. The snapshot carried the Region’s largest timestamp, and the store advances its clock past it.',
+        'Store 4 is now the leader. The snapshot carried the Region’s largest timestamp, and the store advances its clock past it.',
     },
   ],
 });

@@ -5,11 +5,11 @@ import { defineStory } from './story.ts';
 /** The story in which a resolved ts is chosen after a write has got its timestamp, but before it is proposed. */
 export const lockAfterTsStory = defineStory({
   id: 'h8-lock-after-ts',
-  title: 'A memory lock holds the resolved ts back',
+  title: 'A memory lock blocks the resolved ts',
   shows:
-    'The storage layer of store 1 stalls for a second, with writes that are stamped but not proposed. Their memory locks keep the resolved ts below them. ' +
-    'Without R-LOCK-BEFORE-TS the lock comes too late, and without R-SECOND-TS the write shares its lock’s timestamp. Either way it lands below a published ' +
-    'resolved ts.',
+    'The storage layer of store 1 stalls for a second, with writes that have timestamps but are not yet proposed. Their memory locks ' +
+'keep the resolved ts below them. Without R-LOCK-BEFORE-TS, the lock is taken too late, and without R-SECOND-TS, the write shares ' +
+'its lock’s timestamp. Either way, the write commits below a published resolved ts.',
   cluster: THREE_STORES,
   config: RAWKV_CASE_CONFIG,
   workload: [
@@ -41,7 +41,7 @@ export const lockAfterTsStory = defineStory({
       id: 'calm',
       on: { at: 0 },
       caption:
-        'A put takes a memory lock with one timestamp, then stamps its data with a second one. Only then is it proposed.',
+        'A put takes a memory lock with one timestamp, then gets a second timestamp for its data. Only then is it proposed.',
     },
     {
       id: 'stalled',
@@ -52,13 +52,13 @@ export const lockAfterTsStory = defineStory({
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'The writes proceed, a second after they were stamped. The resolved ts has waited at the oldest lock.',
+        'The writes proceed, a second after getting their timestamps. The resolved ts stayed at the oldest lock meanwhile.',
       tryNext: 'fault id=again fault=stall-lane process=store-1 lane=storage',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Every write has arrived. Now break it, and look again.',
+      caption: 'Every write has been replicated. Now break it and watch again.',
     },
   ],
   untilUs: 12 * US_PER_S,

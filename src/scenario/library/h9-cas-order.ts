@@ -8,9 +8,10 @@ export const casOrderStory = defineStory({
   id: 'h9-cas-order',
   title: 'Compare-and-swap: one lock, two holders',
   shows:
-    'Eight threads compete for one lock by compare-and-swap, and each swap waits 0.3 ms for the store’s busy scheduler. It is stamped inside the key’s ' +
-    'latch, so timestamps follow the order of effects. Without R-TS-IN-LATCH, a swap that is overtaken on its way to the latch succeeds with the smaller ' +
-    'timestamp. Its value is never seen, and a second thread takes the lock.',
+    'Eight threads compete for one lock using compare-and-swap, and each swap waits 0.3 ms for the store’s busy scheduler. A swap gets ' +
+'its timestamp while holding the key’s latch, so timestamps follow execution order. Without R-TS-IN-LATCH, a swap that is ' +
+'overtaken before it gets the latch succeeds with the smaller timestamp. Its value is never visible, and a second thread acquires ' +
+'the lock.',
   cluster: { ...THREE_STORES, captures: [], recovery: null, changefeeds: [] },
   // Simulate a busy scheduler pool: a command waits about as long for a thread as for the network.
   config: { ...RAWKV_CASE_CONFIG, store: { ...RAWKV_CASE_CONFIG.store, scheduleUs: 300 } },
@@ -42,7 +43,7 @@ export const casOrderStory = defineStory({
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
       caption:
-        'Each holder took the lock after the one before had released it. Now break it, and look for the swap whose value nobody read.',
+        'Each thread acquired the lock only after the previous holder released it. Now break it, and look for the swap whose value is never read.',
     },
   ],
   untilUs: 4 * US_PER_S,

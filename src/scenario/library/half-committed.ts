@@ -7,8 +7,9 @@ export const halfCommittedStory = defineStory({
   id: 'half-committed',
   title: 'Two-phase commit: the client dies halfway',
   shows:
-    'A client dies while the commit of its primary is in flight. The primary alone decides (R-TXN-PRIMARY-FIRST): no other key commits before it, so ' +
-    'whoever finds the locks can roll everything back. Without the rule, account 1 commits and account 0 does not, which leaves half a transfer.',
+    'A client crashes while its primary key’s commit is in flight. The primary alone determines the outcome (R-TXN-PRIMARY-FIRST): no ' +
+'other key commits before it, so any client that finds the locks can roll the transaction back. Without the rule, account 1 ' +
+'commits but account 0 does not, leaving a partial transfer.',
   seed: 2,
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
@@ -43,7 +44,7 @@ export const halfCommittedStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Account 0 is in Region 1, and account 1 in Region 2. The client’s link to store 1, which leads Region 1, has 0.6 s of extra delay.',
+        'Account 0 is in Region 1, and account 1 in Region 2. The client’s link to store 1, Region 1’s leader, has 0.6 s of extra latency.',
     },
     {
       id: 'locked',
@@ -54,7 +55,7 @@ export const halfCommittedStory = defineStory({
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption: 'The link breaks with the commit in flight, and then the client dies. Two locks remain.',
+      caption: 'The link fails with the commit in flight, and then the client crashes. Two locks remain.',
     },
     {
       id: 'blocked',

@@ -4,8 +4,8 @@ export const hlcMergeStory = timestampStory({
   id: 'hlc-merge',
   title: 'Hybrid logical clocks (HLC): a merge',
   shows:
-    'Region 1, led by store 1, is merged into Region 2, led by store 2, whose clock is behind. The surviving leader must take the larger of both Regions’ ' +
-    'timestamps and advance its clock past it (R-RMT-MERGE).',
+    'Region 1 (leader on store 1) is merged into Region 2 (leader on store 2), and store 2’s clock is behind. The surviving leader ' +
+'must advance its clock past the largest timestamp of both Regions (R-RMT-MERGE).',
   config: HLC_CONFIG,
   commands: [
     slowLinkFromPd(2),
@@ -24,13 +24,13 @@ export const hlcMergeStory = timestampStory({
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
+      caption: 'Store 1 timestamps the first write to key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Store 2 now leads keys that store 1 has stamped. It advances its clock past the largest timestamp of both Regions.',
+        'Store 2 now serves keys that store 1 timestamped. It advances its clock past the largest timestamp of both Regions.',
     },
   ],
 });

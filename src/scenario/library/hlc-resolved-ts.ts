@@ -5,8 +5,9 @@ export const hlcResolvedTsStory = timestampStory({
   id: 'hlc-resolved-ts',
   title: 'Hybrid logical clocks (HLC): a resolved ts',
   shows:
-    'Store 2 takes over Region 1 while its clock is behind the resolved ts that store 1 has published. The Region’s largest timestamp covers only writes. ' +
-    'So the resolved ts must reach the new leader too (R-HLC-RESOLVED), or the changefeed misses its next write.',
+    'Store 2 becomes leader of Region 1 while its clock is behind the resolved ts that store 1 has published. The Region’s largest ' +
+'timestamp only covers writes, so the resolved ts must reach the new leader too (R-HLC-RESOLVED). Otherwise the changefeed misses ' +
+'the next write.',
   config: HLC_CONFIG,
   untilUs: ms(7_000),
   cluster: CDC_CLUSTER,
@@ -31,24 +32,24 @@ export const hlcResolvedTsStory = timestampStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Each store has its own hybrid logical clock (HLC). Early on, store 2 loses its link to PD, which sets that clock.',
+        'Each store has its own hybrid logical clock (HLC), which PD keeps in sync. Store 2 soon loses its link to PD.',
     },
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 stamps a write of key a. No other write follows, but the resolved ts keeps rising.',
+      caption: 'Store 1 timestamps a write to key a. There are no more writes, but the resolved ts keeps advancing.',
     },
     {
       id: 'transfer',
       on: { at: ms(3_500) },
       caption:
-        'Store 2 takes over. Raft messages have brought it the resolved ts, and its clock has advanced past that.',
+        'Store 2 becomes leader. It received the resolved ts in Raft messages, and has advanced its clock past it.',
     },
     {
       id: 'again',
       on: { kind: 'client.acked', nth: 2 },
       caption:
-        'Store 2 stamps the next write above the resolved ts. The capture resubscribes from there, so it will get the write.',
+        'Store 2 gives the next write a timestamp above the resolved ts. The capture resubscribes from there, so it will receive the write.',
     },
   ],
 });

@@ -4,8 +4,8 @@ export const hlcSplitStory = timestampStory({
   id: 'hlc-split',
   title: 'Hybrid logical clocks (HLC): a split',
   shows:
-    'Region 1 is split. Store 2, whose clock is behind, becomes leader of the new half before anything is written to it. The half must inherit the largest ' +
-    'timestamp of its parent (R-RMT-SPLIT).',
+    'Region 1 is split. Store 2, whose clock is behind, becomes leader of the new Region before anything is written to it. The new ' +
+'Region must inherit its parent’s largest timestamp (R-RMT-SPLIT).',
   config: HLC_CONFIG,
   commands: [
     cutFromPd(2),
@@ -20,17 +20,17 @@ export const hlcSplitStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Each store has its own hybrid logical clock (HLC). Early on, store 2 loses its link to PD, and its clock stops.',
+        'Each store has its own hybrid logical clock (HLC). Store 2 soon loses its link to PD, and its clock stops.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
+      caption: 'Store 1 timestamps the first write to key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'region.updated', nth: 7 },
-      caption: 'Region 3 is split off. Its log is new, and holds none of the earlier writes.',
+      caption: 'Region 3 is split off. Its log is new, and does not contain the earlier writes.',
     },
     {
       id: 'beat-4',

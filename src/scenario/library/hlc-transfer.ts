@@ -19,12 +19,12 @@ export const hlcTransferStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Each store has its own hybrid logical clock (HLC). Early on, store 2 loses its link to PD, and its clock stops.',
+        'Each store has its own hybrid logical clock (HLC). Store 2 soon loses its link to PD, and its clock stops.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
+      caption: 'Store 1 timestamps the first write to key a, and acknowledges it.',
     },
     {
       id: 'beat-3',

@@ -4,8 +4,8 @@ export const hlcUnappliedStory = timestampStory({
   id: 'hlc-unapplied',
   title: 'Hybrid logical clocks (HLC): unapplied entries',
   shows:
-    'Stores 2 and 3 have a write of key a in their logs, but have not applied it when store 1 crashes. The new leader must count the timestamps in its log, ' +
-    'not only those that it has applied (R-RMT-APPENDED).',
+    'Stores 2 and 3 have a write to key a in their logs, but have not applied it when store 1 crashes. The new leader must account for ' +
+'all timestamps in its log, not just the applied ones (R-RMT-APPENDED).',
   config: HLC_CONFIG,
   untilUs: ms(8_000),
   commands: [
@@ -36,18 +36,18 @@ export const hlcUnappliedStory = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption: 'Three stores, each with its own clock. Early on, stores 2 and 3 lose their links to PD.',
+      caption: 'Each of the three stores has its own clock. Stores 2 and 3 soon lose their links to PD.',
     },
     {
       id: 'beat-2',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
+      caption: 'Store 1 timestamps the first write to key a, and acknowledges it.',
     },
     {
       id: 'beat-3',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'Store 1 is gone. The others have the write in their logs, but their apply workers are stalled.',
+        'Store 1 is down. The others have the write in their logs, but their apply workers are stalled.',
     },
     {
       id: 'beat-4',

@@ -27,12 +27,12 @@ export const hotRegionStory = scriptedStory({
   workload: [{ ...SCRIPTED_STORY_LOAD, threads: 12, keys: 60, readPercent: 70, endAtUs: atSeconds(7) }],
   untilUs: atSeconds(8),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region, one leader: store 1 does all the work.' },
+    { id: 'start', on: { at: 0 }, caption: 'There is one Region with one leader, so store 1 handles all the load.' },
     {
       id: 'split',
       on: { kind: 'region.split-proposed', nth: 1 },
       caption:
-        'After ten busy sampling windows in a row, the store asks for a split at the key that divides the reads in half.',
+        'After ten consecutive busy sampling windows, the store requests a split at the key that divides the reads in half.',
     },
     {
       id: 'hot',

@@ -7,9 +7,9 @@ export const jointConsensusStory = scriptedStory({
   id: 'joint-halves',
   title: 'Joint consensus needs both majorities',
   shows:
-    'A replica moves from store 3 to store 4. During joint consensus, a commit needs a majority of the old members (1, 2, 3) and of the new ones (1, 2, 4) ' +
-    '(R-JOINT-BOTH-HALVES). Stores 2 and 3 are cut off before they learn that the change is committed. If the new majority were enough, stores 1 and 4 ' +
-    'would acknowledge a write while stores 2 and 3 elect a leader that lacks it.',
+    'A replica moves from store 3 to store 4. During joint consensus, a commit needs a majority of both the old members (1, 2, 3) and ' +
+'the new ones (1, 2, 4) (R-JOINT-BOTH-HALVES). Stores 2 and 3 are partitioned before they learn that the change is committed. If ' +
+'the new majority were enough, stores 1 and 4 would acknowledge a write while stores 2 and 3 elect a leader that does not have it.',
   // The late reply of store 2 must still arrive after the link to it is cut.
   config: withProductionKeepalive(STORY_CONFIG),
   workload: [],
@@ -42,19 +42,19 @@ export const jointConsensusStory = scriptedStory({
     {
       id: 'moving',
       on: { kind: 'pd.operator-created', nth: 1 },
-      caption: 'PD moves the replica of store 3 to store 4. The replies of store 2 to store 1 are delayed.',
+      caption: 'PD moves store 3’s replica to store 4. Store 2’s replies to store 1 are delayed.',
     },
     {
       id: 'parted',
       on: { kind: 'fault.began', nth: 3 },
       caption:
-        'Store 2 has appended the joint configuration and replied. It will not learn that the entry is committed: from now on, store 1 reaches neither store 2 nor store 3.',
+        'Store 2 has appended the joint configuration and replied. It will not learn that the entry is committed, because store 1 is now partitioned from stores 2 and 3.',
     },
     {
       id: 'asked',
       on: { at: atSeconds(2.5) },
       caption:
-        'Stores 1 and 4 are in the joint configuration, and a write arrives. They are a majority of the new members, but store 1 alone is no majority of the old ones.',
+        'Stores 1 and 4 are in the joint configuration when a write arrives. They are a majority of the new members, but store 1 alone is not a majority of the old ones.',
     },
     {
       id: 'healed',

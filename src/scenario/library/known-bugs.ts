@@ -13,27 +13,27 @@ export interface KnownBug {
 export const KNOWN_BUGS: readonly KnownBug[] = [
   {
     reports: ['tikv#12573'],
-    happened: 'A get after two puts returned the first: a new leader wrote before its flush.',
+    happened: 'A get after two puts returned the first value, because a new leader wrote before flushing its TSO cache.',
     stories: ['h2-flush-too-late'],
   },
   {
     reports: ['migration#196'],
-    happened: 'Changes were lost after a transfer: the store flushed as a candidate, before it had won.',
+    happened: 'Changes were lost after a leader transfer, because the store flushed its TSO cache before winning the election.',
     stories: ['h3-flush-too-early'],
   },
   {
     reports: ['tikv#12697'],
-    happened: 'A merge had the same effect as a transfer without a flush.',
+    happened: 'A merge caused the same problem as a leader transfer without a timestamp flush.',
     stories: ['h5-merge-without-flush'],
   },
   {
     reports: ['tikv#13520'],
-    happened: 'Writes were stamped before the store had confirmed that it leads.',
+    happened: 'Writes were assigned timestamps before the store had confirmed its leadership.',
     stories: ['h4a-stamped-before-elected'],
   },
   {
     reports: ['tikv#13550'],
-    happened: 'A get missed a compare-and-swap, which had its timestamp before it had its turn.',
+    happened: 'A get missed a compare-and-swap that was assigned its timestamp before acquiring the latch.',
     stories: ['h9-cas-order'],
   },
   {
@@ -43,7 +43,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['pd#4885'],
-    happened: "PD's timestamps went back after it lost leadership and won it again.",
+    happened: 'PD’s timestamps moved backward after it lost and regained leadership.',
     stories: ['pd-failover-and-back'],
   },
   {
@@ -58,7 +58,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tikv#6584'],
-    happened: 'A minority rolled back a merge that was carried out elsewhere.',
+    happened: 'A minority rolled back a merge that had already completed on another store.',
     stories: ['merge-rollback-minority'],
   },
   {
@@ -68,37 +68,37 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tikv#5868'],
-    happened: 'After a restart a merging Region took writes and dropped its log.',
+    happened: 'After a restart, a merging Region accepted writes and dropped its log.',
     stories: ['merge-restart'],
   },
   {
     reports: ['tikv#8056'],
-    happened: "The source's leader answered reads by its lease while the target took writes.",
+    happened: 'The source Region’s leader served lease reads while the target Region accepted writes.',
     stories: ['lease-in-merge'],
   },
   {
     reports: ['tikv#15035'],
-    happened: 'A restarted store voted at once, and the old leader went on answering reads by its lease.',
+    happened: 'A restarted store voted immediately, while the old leader was still serving lease reads.',
     stories: ['forgotten-lease'],
   },
   {
     reports: ['tikv#1682'],
-    happened: 'A read that waited during a split was answered for keys that had moved to the other Region.',
+    happened: 'A read that waited during a split was served for keys that had moved to the other Region.',
     stories: ['read-across-split'],
   },
   {
     reports: ['tikv#6340', 'etcd#7332'],
-    happened: 'A new leader answered reads before it knew what was committed.',
+    happened: 'A new leader served reads before it knew the commit index.',
     stories: ['read-before-own-term'],
   },
   {
     reports: ['etcd#20418'],
-    happened: 'A late answer to an old heartbeat confirmed a leader that had been replaced.',
+    happened: 'A delayed response to an old heartbeat confirmed a leader that had been replaced.',
     stories: ['late-heartbeat'],
   },
   {
     reports: ['tikv#12156'],
-    happened: 'Resolved ts were sent before the incremental scan had ended.',
+    happened: 'A resolved ts was sent before the incremental scan had finished.',
     stories: ['rts-before-init'],
   },
   {
@@ -113,7 +113,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tikv#15567'],
-    happened: 'One silent store held the resolved ts of all Regions back, 5 s at a time.',
+    happened: 'One unresponsive store delayed the resolved ts of all Regions by 5 s per round.',
     stories: ['silent-store'],
   },
   {
@@ -123,42 +123,42 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tikv#12262'],
-    happened: 'One of two subscribers left early, and the other heard nothing more.',
+    happened: 'One of two subscribers unsubscribed early, and the other stopped receiving changes.',
     stories: ['two-feeds'],
   },
   {
     reports: ['tikv#7356'],
-    happened: 'Subscribers did not learn that a merged Region was gone.',
+    happened: 'Subscribers were not notified that their Region had been merged away.',
     stories: ['merged-away'],
   },
   {
     reports: ['migration#194'],
-    happened: 'The sorter swapped a put and a delete with one timestamp.',
+    happened: 'The sorter reordered a put and a delete with the same timestamp.',
     stories: ['one-batch-twice'],
   },
   {
     reports: ['tiflow#6550'],
-    happened: 'After a change of owner two captures wrote one table.',
+    happened: 'After an owner change, two captures wrote the same table.',
     stories: ['owner-switch'],
   },
   {
     reports: ['tiflow#1260'],
-    happened: 'A schema change was lost when the owner died between storing its checkpoint and executing it.',
+    happened: 'A DDL was lost when the owner crashed between saving its checkpoint and executing it.',
     stories: ['ddl-lost-alter'],
   },
   {
     reports: ['tiflow#6927'],
-    happened: 'A new owner executed a TRUNCATE again, over rows that had come after it.',
+    happened: 'A new owner executed a TRUNCATE again, deleting rows written after it.',
     stories: ['ddl-truncated-twice'],
   },
   {
     reports: ['tiflow#10682'],
-    happened: 'A schema change timed out behind an index in TiDB, and was queued again and again.',
+    happened: 'A DDL timed out behind an index build in TiDB, and was queued repeatedly.',
     stories: ['ddl-behind-index'],
   },
   {
     reports: ['tiflow#9582'],
-    happened: 'An error of a schema change failed the changefeed at once, instead of being tried again.',
+    happened: 'A DDL error failed the changefeed immediately instead of being retried.',
     stories: ['target-says-no'],
   },
   {
@@ -168,7 +168,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tiflow#3607'],
-    happened: 'A table that was renamed into the filter was lost.',
+    happened: 'A table that was renamed to match the filter was not replicated.',
     stories: ['ddl-by-name'],
   },
   {
@@ -178,17 +178,17 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tiflow#9440'],
-    happened: 'A capture went on writing after its lease had run out.',
+    happened: 'A capture kept writing after its lease had expired.',
     stories: ['zombie-writer'],
   },
   {
     reports: ['tiflow#12162'],
-    happened: 'A capture kept the id of a store after a new store had taken over its address.',
+    happened: 'A capture kept using a store’s old ID after a new store had reused its address.',
     stories: ['address-reused'],
   },
   {
     reports: ['tiflow#10925'],
-    happened: 'After a restart a sink wrote without its source id, and changes looped back to their origin.',
+    happened: 'After a restart, a sink wrote without its source ID, and changes looped back to their origin.',
     stories: ['both-directions'],
   },
   {
@@ -198,7 +198,7 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   },
   {
     reports: ['tikv#10483'],
-    happened: 'Two of three replicas were lost for good: their Regions never had a leader again.',
+    happened: 'Two of three replicas were permanently lost, so their Regions could never elect a leader.',
     stories: ['majority-lost'],
   },
 ];

@@ -19,9 +19,10 @@ export const txnLongOrLargeStory = defineStory({
   id: 'txn-long-or-large',
   title: 'A long transaction and a large one',
   shows:
-    'Does a long or a large transaction make a changefeed lag? A long one does not, since pessimistic locks do not hold the resolved ts. ' +
-    'A large one holds it from its first prewrite to its last commit, and only then can the sink write its rows. That takes almost no time here, and can take minutes in reality. ' +
-    'Here 250 batches go one at a time, between zones that are 7 ms apart.',
+    'Does a long or a large transaction cause changefeed lag? A long one does not, because pessimistic locks do not block the resolved ' +
+'ts. A large one blocks it from its first prewrite to its last commit, and only then can the sink write its rows. That write is ' +
+'almost instant here, but can take minutes in production. In this scenario, 250 batches are sent one at a time, between zones that ' +
+'are 7 ms apart.',
   untilUs: seconds(30),
   stopWhenDrained: true,
   rate: 1,
@@ -51,31 +52,31 @@ export const txnLongOrLargeStory = defineStory({
     {
       id: 'long',
       on: { at: seconds(2.5) },
-      caption: 'The tide passes the lock of “long”: a pessimistic lock stops only the writers of its row.',
+      caption: 'The resolved ts passes the lock held by “long”: a pessimistic lock only blocks writes to its row.',
     },
     {
       id: 'locked',
       on: { at: seconds(5.2) },
-      caption: '“large” has locked all its rows. The tide passes those too.',
+      caption: '“large” has locked all its rows. The resolved ts passes those locks too.',
     },
     {
       id: 'held',
       on: { at: seconds(7.6) },
       caption:
-        'The tide passes the long transaction. The large one stops it in Region 2, and the whole changefeed waits.',
+        'The resolved ts passes the long transaction. The large one blocks it in Region 2, so the whole changefeed waits.',
     },
     {
       id: 'asked',
       on: { kind: 'puller.locks-scanned', nth: 1 },
       caption:
-        'The capture checks on those locks. Their transaction is alive, so it can only wait. A new capture would wait too.',
+        'The capture checks those locks. Their transaction is still alive, so it has to wait. A new capture would wait too.',
       tryNext: 'kill process=capture-a',
     },
     {
       id: 'committed',
       on: { kind: 'txn.committed', nth: 3, process: SCRIPTED_CLIENT },
       caption:
-        '“large” is committed. Once its last lock is gone, the tide rises and the changefeed catches up.',
+        '“large” is committed. Once its last lock is released, the resolved ts advances and the changefeed catches up.',
     },
     {
       id: 'caught-up',
@@ -95,10 +96,12 @@ const CHANGEFEED_DEFAULTS = { atUs: 0, startKey: '', endKey: '', spans: 1 };
 
 export const txnLargeSinkStory = defineStory({
   id: 'txn-large-sink',
-  title: 'A large transaction in pieces, or whole',
+  title: 'A large transaction: split or atomic',
   shows:
-    'One transaction of 3 MB reaches two databases. By default the sink divides it into pieces of 256 KiB, so readers of the first see a part of it. TiCDC does that to cut lag and memory, since pieces are written side by side; here rows cost the database no time, so that gain does not show. ' +
-    'With transaction-atomicity=table, the second gets it in one transaction.',
+    'A 3 MB transaction is replicated to two databases. By default, the sink splits it into 256 KiB batches, so readers of the first ' +
+'database see a partial transaction. TiCDC does this to reduce lag and memory use, since batches are written in parallel; here row ' +
+'writes take no time, so that benefit is not visible. With transaction-atomicity=table, the second database receives it as one ' +
+'transaction.',
   untilUs: seconds(20),
   stopWhenDrained: true,
   config: TIDB_CONFIG,
@@ -119,24 +122,24 @@ export const txnLargeSinkStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Two changefeeds copy the same table. “large” will rewrite 200 rows of 16 KiB.',
+      caption: 'Two changefeeds replicate the same table. “large” will rewrite 200 rows of 16 KiB each.',
     },
     { id: 'begun', on: { at: seconds(2) }, caption: '“large” locks its rows, and sends its prewrites.' },
     {
       id: 'committed',
       on: { kind: 'txn.committed', nth: 2, process: SCRIPTED_CLIENT },
-      caption: '“large” is committed. The capture sends it once the tide has passed it.',
+      caption: '“large” is committed. The capture sends it once the resolved ts passes its commit ts.',
     },
     {
       id: 'pieces',
       on: { at: seconds(2.28) },
-      caption: 'mysql-1 gets it in pieces of 256 KiB, and mysql-2 as one transaction.',
+      caption: 'mysql-1 receives it in 256 KiB batches, and mysql-2 as one transaction.',
     },
-    { id: 'arrived', on: { at: seconds(2.298) }, caption: 'The last piece has arrived.' },
+    { id: 'arrived', on: { at: seconds(2.298) }, caption: 'The last batch has been written.' },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both have the same rows now. Only the readers of mysql-1 could see a part of “large”.',
+      caption: 'Both databases now have the same rows. Only readers of mysql-1 could see “large” partially applied.',
     },
   ],
 });

@@ -6,9 +6,9 @@ export const lateChangefeedStory = defineStory({
   id: 'late-feed',
   title: 'The incremental scan of a new changefeed',
   shows:
-    'A changefeed starts in the middle of the traffic, and store 1 scans its two Regions in turn. It streams each from the exact log index of its snapshot ' +
-    '(R-SNAPSHOT-ATOMIC), so no change falls between the two, even while the CDC endpoint is behind. The endpoint keeps its order: a resolved ts waits ' +
-    'behind the rows that came before it (R-FIFO-ENDPOINT).',
+    'A changefeed starts under load, and store 1 scans its two Regions in turn. It streams each Region from the exact log index of its ' +
+'snapshot (R-SNAPSHOT-ATOMIC), so no change is missed, even while the CDC endpoint is behind. The endpoint preserves order: a ' +
+'resolved ts is sent after the rows that came before it (R-FIFO-ENDPOINT).',
   seed: 1,
   cluster: {
     ...CDC_CLUSTER,
@@ -35,7 +35,7 @@ export const lateChangefeedStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Four clients put and delete keys, with no changefeed yet. Store 1 leads Regions 1 and 4.',
+      caption: 'Four clients put and delete keys, with no changefeed yet. Store 1 is the leader of Regions 1 and 4.',
     },
     {
       id: 'snapshots',
@@ -53,7 +53,7 @@ export const lateChangefeedStory = defineStory({
       id: 'turn',
       on: { kind: 'cdc.snapshot-taken', nth: 2, process: 'store-1' },
       caption:
-        'Now it is the turn of Region 4. The endpoint does not know yet, but every change from here on is already queued for it.',
+        'Region 4 is next. The endpoint has not seen that yet, but every change from now on is already being queued for it.',
     },
     {
       id: 'healed',
@@ -64,7 +64,7 @@ export const lateChangefeedStory = defineStory({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Both clusters are equal. Without either of the two rules, rows that were applied during the stall are lost, or arrive after their resolved ts.',
+        'The clusters match. If either rule is disabled, rows applied during the stall are lost, or arrive after their resolved ts.',
     },
   ],
   untilUs: 9 * US_PER_S,

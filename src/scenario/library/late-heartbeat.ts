@@ -6,9 +6,9 @@ export const lateHeartbeatStory = scriptedStory({
   id: 'late-heartbeat',
   title: 'A late heartbeat reply must not renew a lease',
   shows:
-    'Store 1 asks its followers to renew its lease. Store 2 replies at once, but the reply of store 3 is delayed. Store 1 freezes, and the others elect a ' +
-    'leader and write. When store 1 resumes, it asks again, and the old reply arrives. If it counted for the new request, store 1 would regain its lease ' +
-    'and serve stale reads.',
+    'Store 1 sends a heartbeat to renew its lease. Store 2 replies immediately, but store 3’s reply is delayed. Store 1 hangs, and the ' +
+'others elect a leader and accept writes. When store 1 resumes, it sends another heartbeat, and the old reply arrives. If that ' +
+'reply counted for the new request, store 1 would regain its lease and serve stale reads.',
   cluster: { clients: 2 },
   config: withProductionKeepalive(STORY_CONFIG),
   commands: [
@@ -55,23 +55,23 @@ export const lateHeartbeatStory = scriptedStory({
   ],
   untilUs: atSeconds(12),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Store 1 leads Region 1.' },
+    { id: 'start', on: { at: 0 }, caption: 'Store 1 is the leader of Region 1.' },
     {
       id: 'paused',
       on: { kind: 'process.paused', nth: 1 },
       caption:
-        'Store 2 has confirmed that store 1 leads. The reply of store 3 is still in flight when store 1 freezes.',
+        'Store 2 has confirmed store 1 as leader. Store 3’s reply is still in flight when store 1 hangs.',
     },
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 2, process: 'client-2' },
-      caption: 'Another store leads and takes writes. Store 1 cannot know that.',
+      caption: 'Another store is now the leader and is accepting writes. Store 1 does not know that.',
     },
     {
       id: 'resumed',
       on: { kind: 'process.resumed', nth: 1 },
       caption:
-        'Store 1 resumes and asks for a new lease. The reply that arrives now belongs to the earlier request, so it does not count.',
+        'Store 1 resumes and tries to renew its lease. The reply that arrives now is for the earlier request, so it does not count.',
     },
   ],
 });

@@ -37,7 +37,7 @@ export const latePrewriteStory = defineStory({
       id: 'locked',
       on: { kind: 'txn.prewrite-proposed', nth: 2, region: 2 },
       caption:
-        'A transfer locks account 1. The prewrite of its primary, account 0, is still on its way to store 1.',
+        'A transfer locks account 1. The prewrite of its primary, account 0, is still in flight to store 1.',
     },
     {
       id: 'blocked',
@@ -65,7 +65,7 @@ export const latePrewriteStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'The sum was right at every moment. Now break it.',
+      caption: 'The total balance stayed correct throughout. Now break it.',
     },
   ],
   rate: 0.1,

@@ -6,9 +6,9 @@ export const lateOwnerStatusStory = defineStory({
   id: 'late-status',
   title: 'A late checkpoint from a former owner',
   shows:
-    'Capture A is the owner, and its link to etcd gets six seconds slower. Its lease expires while a checkpoint is in flight, and capture B takes over and ' +
-    'advances the checkpoint. The late write is a transaction on the old owner key and status (R-OWNER-TXN-GUARD). Both have changed, so etcd rejects it. ' +
-    'Without the guard, the checkpoint goes backwards.',
+    'Capture A is the owner, and its latency to etcd rises by six seconds. Its lease expires while a checkpoint is in flight, and ' +
+'capture B becomes the owner and advances the checkpoint. The delayed write is a transaction conditional on the old owner key and ' +
+'status (R-OWNER-TXN-GUARD). Both have changed, so etcd rejects it. Without the guard, the checkpoint moves backward.',
   seed: 12,
   cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
@@ -48,7 +48,7 @@ export const lateOwnerStatusStory = defineStory({
       id: 'late',
       on: { at: 9_010 * US_PER_MS },
       caption:
-        'The last checkpoint of the former owner reaches etcd, which rejects it: A’s owner key is gone.',
+        'The former owner’s last checkpoint reaches etcd, which rejects it because A’s owner key has been deleted.',
     },
   ],
   untilUs: 13 * US_PER_S,

@@ -37,7 +37,7 @@ export const leaseInMergeStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Store 1 leads Region 1. One client reads from it continuously, using the leader’s lease.',
+      caption: 'Store 1 is the leader of Region 1. One client continuously sends it lease reads.',
     },
     {
       id: 'prepared',
@@ -49,12 +49,12 @@ export const leaseInMergeStory = scriptedStory({
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Region 2 owns the range now. The old leader has dropped its lease, so it serves no stale read.',
+        'Region 2 owns the range now. The old leader has dropped its lease, so it does not serve stale reads.',
     },
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 3 },
-      caption: 'Store 1 has caught up. The read that it kept refusing now finds the new value in Region 2.',
+      caption: 'Store 1 has caught up. The read that it kept rejecting now returns the new value from Region 2.',
     },
   ],
 });

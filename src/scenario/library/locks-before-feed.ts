@@ -11,9 +11,9 @@ export const locksBeforeChangefeedStory = defineStory({
   id: 'locks-before-feed',
   title: 'Locks that are older than the changefeed',
   shows:
-    'The client’s requests take almost a second to reach store 1, so its locks last long and its commit timestamps arrive old. A changefeed is created ' +
-    'meanwhile. Its incremental scan reads existing locks first (R-TXN-SCAN-LOCKS) and tracks later ones (R-TXN-TRACK-LOCKS). So the resolved ts stays ' +
-    'below them, and their values are known when they commit.',
+    'The client’s requests take almost a second to reach store 1, so its locks are long-lived and its commit timestamps are old when ' +
+'they arrive. Meanwhile, a changefeed is created. Its incremental scan reads existing locks first (R-TXN-SCAN-LOCKS), and later ' +
+'locks are tracked (R-TXN-TRACK-LOCKS). This keeps the resolved ts below them, and makes their values available when they commit.',
   seed: 9,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
@@ -43,7 +43,7 @@ export const locksBeforeChangefeedStory = defineStory({
       id: 'scan',
       on: { kind: 'cdc.subscribed', nth: 1, region: 2 },
       caption:
-        'The changefeed starts while the lock is held. The lock is older than the subscription, so only the scan can find it. It now holds back the resolved ts of Region 2.',
+        'The changefeed starts while the lock is held. The lock predates the subscription, so only the scan can find it. It is now blocking Region 2’s resolved ts.',
     },
     {
       id: 'committed',
@@ -54,7 +54,7 @@ export const locksBeforeChangefeedStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Each transfer arrived atomically.',
+      caption: 'Each transfer was replicated atomically.',
     },
   ],
   rate: 0.1,

@@ -6,8 +6,8 @@ export const lostLeaseStory = defineStory({
   id: 'lost-lease',
   title: 'A capture loses its lease',
   shows:
-    'Capture B loses its link to etcd, but to nothing else. Once its lease has expired by its own clock, it must stop before another capture gets its ' +
-    'spans. Without R-SUICIDE it continues, and two captures write the same keys.',
+    'Capture B is partitioned from etcd only. Once its lease has expired by its own clock, it must stop before another capture takes ' +
+'over its spans. Without R-SUICIDE, it keeps running, and two captures write the same keys.',
   seed: 16,
   cluster: {
     ...CDC_CLUSTER,
@@ -38,12 +38,12 @@ export const lostLeaseStory = defineStory({
       id: 'lost',
       on: { kind: 'capture.session-lost', nth: 1 },
       caption:
-        'Capture B could not renew its lease for a whole TTL, so it drops its spans. It would rejoin under a new identity.',
+        'Capture B could not renew its lease within the TTL, so it drops its spans. It can only rejoin with a new ID.',
     },
     {
       id: 'gone',
       on: { kind: 'capture.gone', nth: 1 },
-      caption: 'The owner sees that B is gone, and gives its span to capture A.',
+      caption: 'The owner detects that B has left, and reassigns its span to capture A.',
     },
   ],
   untilUs: 13 * US_PER_S,

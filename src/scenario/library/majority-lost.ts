@@ -3,9 +3,9 @@ import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.
 /** The story of tikv#10483: two of three replicas are lost, and the third must carry on. */
 export const majorityLostStory = scriptedStory({
   id: 'majority-lost',
-  title: 'Two of three replicas are lost for good',
+  title: 'Two of three replicas are permanently lost',
   shows:
-    'The disks of stores 2 and 3 are lost. No Region can elect a leader, and none ever would. An operator gives the two stores up: each Region goes on with the replica that is left, which may lack what was written last.',
+    'The disks of stores 2 and 3 are lost, so no Region can ever elect a leader again. An operator runs unsafe recovery to remove the two stores. Each Region continues with its remaining replica, which may be missing the latest writes.',
   cluster: { splitKeys: ['m'] },
   commands: [
     { at: atSeconds(2), do: 'loseDisk', store: 2 },
@@ -19,18 +19,18 @@ export const majorityLostStory = scriptedStory({
     {
       id: 'lost',
       on: { kind: 'process.crashed', nth: 2 },
-      caption: 'Two disks are lost. One replica of three is no majority: nothing can be written or read.',
+      caption: 'Two disks are lost. One replica out of three is not a majority, so reads and writes are unavailable.',
     },
     {
       id: 'given-up',
       on: { kind: 'pd.unsafe-recovery', nth: 1 },
-      caption: 'The two stores are given up. PD asks the living ones what they have.',
+      caption: 'Unsafe recovery removes the two stores. PD collects replica reports from the surviving stores.',
     },
     {
       id: 'recovered',
       on: { kind: 'pd.unsafe-recovery', nth: 3 },
       caption:
-        'Each Region has a leader again, on the only replica that is left. Add stores before that one goes, too.',
+        'Each Region has a leader again, on its only remaining replica. Add stores before that one fails too.',
       tryNext: 'addStore az=az-2',
     },
   ],

@@ -13,10 +13,10 @@ const changefeed = (id: string, sink: string) => ({
 
 export const manyChangefeedsStory = defineStory({
   id: 'many-changefeeds',
-  title: 'One bank into Kafka, S3 and MySQL',
+  title: 'Replicating to Kafka, S3 and MySQL',
   shows:
-    'Three changefeeds replicate the same bank to a queue, to files and to an SQL database. The database is down for six seconds. Its changefeed waits ' +
-    'while the other two continue, and PD keeps the old versions that the slowest one still needs.',
+    'Three changefeeds replicate the same bank data to a message queue, to files and to a SQL database. The database goes down for six ' +
+'seconds. Its changefeed stalls while the other two continue, and PD retains the old versions that the slowest one still needs.',
   seed: 6,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -52,8 +52,8 @@ export const manyChangefeedsStory = defineStory({
       id: 'back',
       on: { at: 10 * US_PER_S },
       caption:
-        'The database is back. Its changefeed has retried with growing back-off, and resumes from its checkpoint.',
+        'The database is back. Its changefeed has been retrying with backoff, and resumes from its checkpoint.',
     },
-    { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'All three targets have everything.' },
+    { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'All three downstream systems have caught up.' },
   ],
 });

@@ -35,7 +35,7 @@ export const hundredRegionsStory = defineStory({
   id: 'large',
   title: 'A hundred Regions on nine stores',
   shows:
-    'Three hundred replicas in three zones. Then a store is killed. It led a third of its Regions, and their followers campaign on the other stores.',
+    'Three hundred replicas are spread across three zones. Then a store is killed. It was the leader of a third of its Regions, so their followers on other stores start elections.',
   seed: 3,
   cluster: clusterOf(9, 100),
   config: STORY_CONFIG,
@@ -63,13 +63,13 @@ export const hundredRegionsStory = defineStory({
       id: 'killed',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'Store 5 is dead. The Regions that it led have no leader until their followers’ election timeouts expire.',
+        'Store 5 is down. Regions whose leader was on it have no leader until their followers’ election timeouts expire.',
     },
     {
       id: 'back',
       on: { at: 3.2 * US_PER_S },
       caption:
-        'Store 5 is back, as a follower in every Region. It catches up from the leaders, and none of them hands leadership back.',
+        'Store 5 is back, as a follower in all its Regions. It catches up, but leadership does not move back to it.',
     },
   ],
   untilUs: 4 * US_PER_S,
@@ -109,7 +109,7 @@ export const thousandRegionsStory = defineStory({
     {
       id: 'led',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'The first writes are answered. Each touches one Region of a thousand.',
+      caption: 'The first writes are acknowledged. Each touches just one of the thousand Regions.',
     },
     {
       id: 'asleep',

@@ -35,7 +35,7 @@ export const mergeCrashInSnapshotStory = scriptedStory({
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 2 },
       caption:
-        'Stores 1 and 2 have applied the merge. Store 3 has it only in its log, and is cut off before it can apply it.',
+        'Stores 1 and 2 have applied the merge. Store 3 has it only in its log, and is isolated before it can apply it.',
     },
     {
       id: 'snapshot',

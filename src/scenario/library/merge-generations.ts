@@ -22,7 +22,7 @@ export const mergeGenerationsStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Two neighbouring Regions. The right one is about to be merged into the left one.',
+      caption: 'There are two adjacent Regions. The right one is about to be merged into the left one.',
     },
     {
       id: 'prepared',

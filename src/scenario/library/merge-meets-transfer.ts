@@ -5,8 +5,8 @@ export const mergeMeetsTransferStory = scriptedStory({
   id: 'merge-meets-transfer',
   title: 'Splits, a merge and a transfer collide',
   shows:
-    'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a merge while a store is dead. Some of these ' +
-    'are refused or retried, and nothing is lost.',
+    'Several operations race: two concurrent splits of one Region, requests with a stale epoch, a leader transfer just before a merge, ' +
+'and a merge while a store is down. Some are rejected or retried, but no data is lost.',
   commands: [
     // Remove each PD operator explicitly, so that the next one starts at once. PD would otherwise run them one after the other.
     { at: atSeconds(1), do: 'splitRegion', region: 1, key: 'd' },
@@ -32,7 +32,7 @@ export const mergeMeetsTransferStory = scriptedStory({
       id: 'stale',
       on: { kind: 'client.retried', nth: 1 },
       caption:
-        'A client still uses the old Region. The store answers EpochNotMatch, and names the new Regions.',
+        'A client is still using the old route. The store returns EpochNotMatch, along with the new Regions.',
     },
     {
       id: 'transfer',
@@ -43,7 +43,7 @@ export const mergeMeetsTransferStory = scriptedStory({
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'Store 3 is dead, but the merge proceeds: its replica lags by so few entries that CommitMerge can carry them.',
+        'Store 3 is down, but the merge proceeds: its replica is so few entries behind that CommitMerge can carry them.',
     },
     {
       id: 'back',

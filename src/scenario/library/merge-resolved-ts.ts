@@ -7,11 +7,12 @@ export const mergeResolvedTsStory = defineStory({
   id: 'merge-resolved-ts',
   title: 'A resolved ts for a merged-away Region',
   shows:
-    'This loss was reproduced on TiKV 8.5.5 with TiKV-CDC, by delaying two stores with a failpoint. It has no issue number. ' +
-    'The leader of Region 1 commits PrepareMerge but applies it slowly, while ' +
-    'Region 2 absorbs the range and takes a write. With R-RTS-HONOUR-DISCARD off, as in the real code, store 1 still finds a quorum and publishes a ' +
-    'resolved ts above that write. A changefeed that ends at the old boundary then loses the row. With the rule on, nothing is published after PrepareMerge ' +
-    'commits. A changefeed over both Regions loses nothing either way, because it resubscribes from the older of their two checkpoints.',
+    'This data loss was reproduced on TiKV 8.5.5 with TiKV-CDC, by delaying two stores with a failpoint. It has no issue number. The ' +
+'leader of Region 1 commits PrepareMerge but applies it slowly, while Region 2 absorbs the range and accepts a write. With ' +
+'R-RTS-HONOUR-DISCARD disabled, as in the real code, store 1 still reaches a quorum and publishes a resolved ts above that write. ' +
+'A changefeed that ends at the old boundary then loses the row. With the rule enabled, nothing is published after PrepareMerge ' +
+'commits. A changefeed that covers both Regions is safe either way, because it resubscribes from the older of their two ' +
+'checkpoints.',
   seed: 5,
   cluster: {
     ...CDC_CLUSTER,
@@ -45,7 +46,7 @@ export const mergeResolvedTsStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Region 1 is led by store 1, Region 2 by store 2. The changefeed covers Region 1 and ends at the boundary.',
+        'Region 1’s leader is on store 1, and Region 2’s is on store 2. The changefeed covers only Region 1.',
     },
     {
       id: 'stalled',
@@ -56,13 +57,13 @@ export const mergeResolvedTsStory = defineStory({
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
       caption:
-        'PrepareMerge is committed, and only store 2 has applied it. That is enough, because store 2 leads Region 2.',
+        'PrepareMerge is committed, but only store 2 has applied it. That is enough, because store 2 is the leader of Region 2.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Store 2 has taken over the range of Region 1, with fresh timestamps. Store 1 does not know yet.',
+        'Store 2 has absorbed Region 1’s range and flushed its TSO cache. Store 1 does not know yet.',
     },
     {
       id: 'write',

@@ -26,7 +26,7 @@ export const mergeRestartStory = scriptedStory({
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 2 },
       caption:
-        'Stores 2 and 3 have applied PrepareMerge. Store 1, which leads the target, is slow to apply it.',
+        'Stores 2 and 3 have applied PrepareMerge. Store 1, the target Region’s leader, is slow to apply it.',
     },
     { id: 'crash', on: { at: atSeconds(1.6) }, caption: 'The power fails, and all three stores go down.' },
     {

@@ -5,8 +5,8 @@ export const mergeRollbackMinorityStory = scriptedStory({
   id: 'merge-rollback-minority',
   title: 'A merge rollback needs a majority',
   shows:
-    'One store has applied a merge, and the others have not. Then the target’s replica is removed from the store that leads the source, so the target seems ' +
-    'gone from there. One store’s view must not roll the merge back.',
+    'Only one store has applied a merge. Then the target Region’s replica is removed from the store with the source Region’s leader, ' +
+'so from there the target appears not to exist. One store’s view must not be enough to roll the merge back.',
   commands: [
     // Store 1 leads the target Region. It proposes the CommitMerge only once store 2 cannot hear it.
     stallLane(1, 'slow-1', 1, 2),
@@ -32,30 +32,30 @@ export const mergeRollbackMinorityStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Region 2, led by store 2, is about to be merged into Region 1, led by store 1.',
+      caption: 'Region 2 (leader on store 2) is about to be merged into Region 1 (leader on store 1).',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'Store 1 has applied the merge. Store 3 has it only in its log, and store 2 is cut off from store 1.',
+        'Store 1 has applied the merge. Store 3 has it only in its log, and store 2 is partitioned from store 1.',
     },
     {
       id: 'gone',
       on: { kind: 'region.destroyed', nth: 2 },
       caption:
-        'The target’s replica is removed from store 2. The source’s leader there sees no target and asks for a rollback, but store 3 disagrees.',
+        'The target’s replica is removed from store 2. The source’s leader there cannot find the target and requests a rollback, but store 3 disagrees.',
     },
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 2 },
       caption:
-        'Store 3 applies the merge too. The leftover replica on store 2 still asks for a rollback, and gets no majority.',
+        'Store 3 applies the merge too. The stale replica on store 2 keeps requesting a rollback, but cannot get a majority.',
     },
     {
       id: 'leftover',
       on: { kind: 'region.destroyed', nth: 4 },
-      caption: 'The leftover replica learns that its Region is gone, and removes itself.',
+      caption: 'The stale replica learns that its Region was merged, and destroys itself.',
     },
   ],
 });

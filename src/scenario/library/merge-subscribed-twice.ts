@@ -22,7 +22,7 @@ export const mergeSubscribedTwiceStory = defineStory({
     {
       id: 'merged',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Region 2 takes over the keys of Region 1. Its own subscription ends with EpochNotMatch.',
+      caption: 'Region 2 absorbs Region 1’s key range. Its own subscription ends with EpochNotMatch.',
     },
     {
       id: 'once',

@@ -7,8 +7,8 @@ export const mergedAwayStory = defineStory({
   id: 'merged-away',
   title: 'A subscription to a Region that is merged away',
   shows:
-    'Between PrepareMerge and CommitMerge, a capture subscribes to the Region that is about to disappear. The store must tell it when that happens. ' +
-    'Otherwise the capture waits for ever, and the checkpoint with it.',
+    'Between PrepareMerge and CommitMerge, a capture subscribes to the Region that is about to be merged away. The store must notify ' +
+'it when the merge completes. Otherwise the capture waits indefinitely, and the checkpoint stops advancing.',
   seed: 9,
   cluster: { ...CDC_CLUSTER, splitKeys: ['m'] },
   config: {
@@ -39,7 +39,7 @@ export const mergedAwayStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Region 1, led by store 1, will be merged into Region 2, led by store 2.',
+      caption: 'Region 1 (leader on store 1) will be merged into Region 2 (leader on store 2).',
     },
     {
       id: 'prepared',
@@ -51,7 +51,7 @@ export const mergedAwayStory = defineStory({
       id: 'gone',
       on: { kind: 'region.destroyed', nth: 1, region: 1, process: 'store-1' },
       caption:
-        'The merge is done, and Region 1 is gone from this store. The capture gets RegionNotFound and looks up the range again.',
+        'The merge is done, and Region 1 no longer exists on this store. The capture gets RegionNotFound and looks up the range again.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -8,7 +8,7 @@ export const mqConsumerStory = defineStory({
   shows:
     'A changefeed writes a bank’s transfers to a Kafka topic with three partitions, dispatched by primary key, and a consumer rebuilds the accounts. Then ' +
     'the writing capture is killed. The next one resumes from the checkpoint, so some messages arrive twice: delivery is at least once. The consumer ' +
-    'recognises duplicates by key and commit timestamp.',
+    'recognizes duplicates by key and commit timestamp.',
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -39,7 +39,7 @@ export const mqConsumerStory = defineStory({
       id: 'killed',
       on: { at: 4 * US_PER_S },
       caption:
-        'The writing capture is killed. What it sent after the last checkpoint is already in the topic.',
+        'The writing capture is killed. The messages that it sent after the last checkpoint are already in the topic.',
     },
     {
       id: 'drained',

@@ -6,9 +6,9 @@ export const mqOrderLostStory = defineStory({
   id: 'mq-order-lost',
   title: 'Kafka sink: no order across partitions',
   shows:
-    'This changefeed dispatches by commit timestamp. That fills all partitions evenly, but changes of one account land in different ones. Kafka orders ' +
-    'messages only within a partition, so a consumer that applies what it reads goes back to older balances. Dispatching by primary key ' +
-    '(partition=index-value) prevents this.',
+    'This changefeed dispatches by commit timestamp. That fills all partitions evenly, but scatters each account’s changes across ' +
+'them. Kafka only orders messages within a partition, so a consumer that applies them as it reads overwrites newer balances with ' +
+'older ones. Dispatching by primary key (partition=index-value) prevents this.',
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -28,13 +28,13 @@ export const mqOrderLostStory = defineStory({
       id: 'appended',
       on: { kind: 'queue.appended', nth: 4 },
       caption:
-        'The consumer reads one partition after another. The next one may hold an older version than it has just applied.',
+        'The consumer reads one partition at a time. The next one may contain an older version than the one it just applied.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Nothing was lost, but the consumer often went back to an older version. The magenta tiles are the changes of one account.',
+        'Nothing was lost, but the consumer often regressed to an older version. The magenta tiles are the changes to one account.',
     },
   ],
 });

@@ -7,9 +7,10 @@ export const staleObserveIdStory = defineStory({
   id: 'old-observation',
   title: 'Stale events from an earlier subscription',
   shows:
-    'The CDC endpoint of store 1 falls behind. Meanwhile the capture unsubscribes and subscribes again, and events with the old observe id queue up behind ' +
-    'both. The last of them are locks whose commits nobody observes. The endpoint drops them (R-OBSERVE-ID), because the new snapshot is authoritative. ' +
-    'Otherwise it would track those locks for ever, and the Region’s resolved ts would never advance.',
+    'The CDC endpoint of store 1 falls behind. Meanwhile, the capture unsubscribes and resubscribes, and events with the old observe ' +
+'ID queue up behind both requests. The last of those events are locks whose commits are never observed. The endpoint drops them ' +
+'(R-OBSERVE-ID), because the new snapshot is authoritative. Otherwise it would track those locks indefinitely, and the Region’s ' +
+'resolved ts would never advance.',
   seed: 3,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
@@ -60,25 +61,25 @@ export const staleObserveIdStory = defineStory({
       id: 'behind',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'The CDC endpoint of store 1 stalls. Applied changes wait in its queue, tagged with the current observe id.',
+        'The CDC endpoint of store 1 stalls. Applied changes wait in its queue, tagged with the current observe ID.',
     },
     {
       id: 'paused',
       on: { at: 3_200 * US_PER_MS },
       caption:
-        'The changefeed is paused and resumed. The end of the old subscription and the new one wait in the same queue.',
+        'The changefeed is paused and resumed. The unsubscribe request and the new subscription wait in the same queue.',
     },
     {
       id: 'together',
       on: { kind: 'txn.begun', nth: 2 },
       caption:
-        'Sixteen transfers begin at once. Their locks are applied together, and their commits follow one round of replication later.',
+        'Sixteen transfers start concurrently. Their locks are applied together, and their commits follow one replication round later.',
     },
     {
       id: 'subscribed',
       on: { kind: 'cdc.subscribed', nth: 2 },
       caption:
-        'Between the two, the endpoint catches up. The new subscription waits for a read index, and until then nobody observes the Region.',
+        'The endpoint catches up between the locks and the commits. The Region is not observed while the new subscription waits for a read index.',
     },
     {
       id: 'snapshot',
@@ -86,7 +87,7 @@ export const staleObserveIdStory = defineStory({
       caption:
         'The new subscription takes its snapshot. The endpoint has dropped the old subscription’s locks, and the scan finds those that still exist.',
     },
-    { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'Every transaction has arrived.' },
+    { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'Every transaction has been replicated.' },
   ],
   rate: 0.3,
 });

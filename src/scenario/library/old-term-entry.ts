@@ -18,9 +18,10 @@ export const oldTermEntryStory = scriptedStory({
   id: 'old-term-entry',
   title: 'Raft’s Figure 8: an entry from an earlier term',
   shows:
-    'Figure 8 of the Raft paper, on three stores. Store 1 leads again and replicates entries of its former term to store 2, which makes a majority. But ' +
-    'store 3 holds a newer entry at the same index, and can still win and overwrite them. So a leader commits only entries of its own term by counting ' +
-    'replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only one is in flight at a time.',
+    'Figure 8 of the Raft paper, on three stores. Store 1 is reelected and replicates entries from its earlier term to store 2, which ' +
+'makes a majority. But store 3 has a newer entry at the same index, and can still win an election and overwrite them. So a leader ' +
+'only commits entries from its own term by counting replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only ' +
+'one is in flight at a time.',
   config: {
     ...STORY_CONFIG,
     raft: { ...STORY_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
@@ -52,31 +53,31 @@ export const oldTermEntryStory = scriptedStory({
   ],
   untilUs: atSeconds(12.5),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
+    { id: 'start', on: { at: 0 }, caption: 'One Region has replicas on three stores. Store 1 is the leader.' },
     DELAYED_TRANSFER_CAPTION,
     {
       id: 'alone',
       on: { kind: 'fault.began', nth: 3 },
       caption:
-        'Store 1 has aborted the transfer and still leads. It takes six writes while it is cut off from store 2, so only its own log has them.',
+        'Store 1 has aborted the transfer and is still the leader. It accepts six writes while partitioned from store 2, so only its own log has them.',
     },
     {
       id: 'another',
       on: { kind: 'raft.persisted', nth: 3, region: 1, process: 'store-3' },
       caption:
-        'The delayed message makes store 3 campaign, and store 2 elects it. Store 3 appends an entry at the index of the first of the six writes, but is cut ' +
-        'off before it can replicate it.',
+        'The delayed message makes store 3 campaign, and store 2 elects it. Store 3 appends an entry at the index of the first of the six ' +
+'writes, but is isolated before replicating it.',
     },
     {
       id: 'back',
       on: { kind: 'raft.role-changed', nth: 7, region: 1, process: 'store-1' },
-      caption: 'Store 1 leads again, in a third term, and sends its old entries to store 2.',
+      caption: 'Store 1 is reelected in a third term, and sends its old entries to store 2.',
     },
     {
       id: 'majority',
       on: { kind: 'raft.persisted', nth: 15 },
       caption:
-        'Two of three stores have the first of them now. It is from an earlier term, so it does not count as committed.',
+        'Two of three stores now have the first of those entries. It is from an earlier term, so it does not count as committed.',
     },
     {
       id: 'gone',

@@ -4,10 +4,11 @@ import { defineStory } from './story.ts';
 
 export const oneLockHoldsAllStory = defineStory({
   id: 'one-lock-holds-all',
-  title: 'One write holds back every Region of a store',
+  title: 'One write blocks the resolved ts of a whole store',
   shows:
-    'A write’s memory lock holds back the resolved ts of the whole store. Store 1 proposes a write to Region 4, stops applying that Region, and loses its ' +
-    'leadership. The lock remains, so the resolved ts of the unrelated Region 1 stands still. Real TiKV behaves the same way.',
+    'A write’s memory lock blocks the resolved ts of the whole store. Store 1 proposes a write to Region 4, stops applying that ' +
+'Region’s log, and loses its leadership. The lock remains, so the resolved ts of the unrelated Region 1 stops advancing. Real TiKV ' +
+'behaves the same way.',
   seed: 12,
   cluster: { ...CDC_CLUSTER, splitKeys: ['g', 'm', 's'] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
@@ -25,23 +26,23 @@ export const oneLockHoldsAllStory = defineStory({
     { at: 8 * US_PER_S, do: 'heal', id: 'slow-apply' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Four Regions; store 1 leads Regions 1 and 4.' },
+    { id: 'start', on: { at: 0 }, caption: 'There are four Regions. Store 1 is the leader of Regions 1 and 4.' },
     {
       id: 'stuck',
       on: { kind: 'raw.proposed', nth: 1 },
       caption:
-        'A put to Region 4 is stamped, locked and proposed. It commits, but store 1 does not apply it, so the lock remains.',
+        'A put to Region 4 is timestamped, locked and proposed. It commits, but store 1 does not apply it, so the lock remains.',
     },
     {
       id: 'transferred',
       on: { kind: 'raft.transfer-started', nth: 1 },
       caption:
-        'Store 2 takes over Region 4. The lock is still in the memory of store 1, where it holds back Region 1.',
+        'Store 2 becomes leader of Region 4. The lock is still in store 1’s memory, where it is blocking Region 1.',
     },
     {
       id: 'healed',
       on: { at: 8 * US_PER_S },
-      caption: 'Store 1 applies the write and releases the lock. All its Regions advance at once.',
+      caption: 'Store 1 applies the write and releases the lock. The resolved ts of all its Regions advances immediately.',
     },
   ],
   untilUs: 10 * US_PER_S,

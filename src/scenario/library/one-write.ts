@@ -8,10 +8,11 @@ function put(when: number, value: string): ScenarioCommand {
 /** The story with one Region, one key and four writes, and no other load, so that a viewer can follow every log entry. */
 export const oneWriteStory = scriptedStory({
   id: 'one-write',
-  title: 'One write, three copies',
+  title: 'One write, three replicas',
   shows:
-    'When is a write safe? When any two of three disks have it, and the leader’s need not be one of them (max-apply-unpersisted-log-limit in TiKV). Without ' +
-    'R-ACK-AFTER-PERSIST the client is told OK while only one disk has its write, and a power failure loses it.',
+    'A write is durable once any two of the three disks have it, and the leader’s disk does not have to be one of them ' +
+'(max-apply-unpersisted-log-limit in TiKV). Without R-ACK-AFTER-PERSIST, the write is acknowledged while only one disk has it, and ' +
+'a power failure loses it.',
   seed: 8,
   cluster: { splitKeys: [] },
   workload: [],
@@ -40,7 +41,7 @@ export const oneWriteStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Three stores keep the same log. One of them, the leader, takes the client’s writes.',
+      caption: 'Three stores keep the same log. One of them, the leader, handles the client’s writes.',
     },
     {
       id: 'first',
@@ -55,22 +56,22 @@ export const oneWriteStory = scriptedStory({
     {
       id: 'freed',
       on: { at: atSeconds(1.4) },
-      caption: 'The client did not have to wait for store 3. Its disk works again, and catches up.',
+      caption: 'The client did not have to wait for store 3. Its disk recovers, and the store catches up.',
     },
     {
       id: 'leader',
       on: { at: atSeconds(2.1) },
-      caption: 'The leader’s own disk stalls, and a=3 is answered too: any two disks of three are enough.',
+      caption: 'The leader’s own disk stalls, but a=3 is still acknowledged: any two of the three disks are enough.',
     },
     {
       id: 'two',
       on: { at: atSeconds(3) },
-      caption: 'Two disks stall, and the client writes a=4. Only one disk can take it, so the client waits.',
+      caption: 'Two disks stall, and the client writes a=4. Only one disk can persist it, so the client waits.',
     },
     {
       id: 'dark',
       on: { at: atSeconds(3.4) },
-      caption: 'The power fails, and what was only in memory is gone. Nobody was told that a=4 is safe.',
+      caption: 'The power fails, and data that was only in memory is lost. The write a=4 was never acknowledged.',
     },
     {
       id: 'again',
@@ -80,7 +81,7 @@ export const oneWriteStory = scriptedStory({
     {
       id: 'read',
       on: { kind: 'client.acked', nth: 5 },
-      caption: 'A read finds 4: every write that was told OK has survived.',
+      caption: 'A read returns 4, so every acknowledged write has survived.',
     },
   ],
 });

@@ -5,10 +5,11 @@ import { defineStory } from './story.ts';
 /** The story of tiflow#6550: the owner changes while a span is being moved. */
 export const ownerSwitchStory = defineStory({
   id: 'owner-switch',
-  title: 'A new owner in the middle of a move',
+  title: 'An owner change while a span is moving',
   shows:
-    'A span moves from capture C to B. C has been told to stop, but its last writes are still on a slow link. Then the owner resigns, and its successor ' +
-    'finds C stopping and B prepared. It must wait until C is done. If it promoted B at once, old writes from C would land on top of newer ones.',
+    'A span moves from capture C to B. C has been told to stop, but its last writes are still in flight on a slow link. Then the owner ' +
+'resigns, and the new owner finds C stopping and B prepared. It must wait until C has finished. If it promoted B immediately, old ' +
+'writes from C would overwrite newer ones.',
   seed: 17,
   cluster: {
     ...CDC_CLUSTER,
@@ -48,7 +49,7 @@ export const ownerSwitchStory = defineStory({
     {
       id: 'slow',
       on: { at: 4 * US_PER_S },
-      caption: 'The link from capture C to the downstream cluster gets two seconds slower.',
+      caption: 'Latency from capture C to the downstream cluster rises by two seconds.',
     },
     {
       id: 'move',
@@ -59,13 +60,13 @@ export const ownerSwitchStory = defineStory({
     {
       id: 'resign',
       on: { at: 5 * US_PER_S },
-      caption: 'The owner resigns. Its successor asks each capture what it is replicating.',
+      caption: 'The owner resigns. The new owner asks each capture what it is replicating.',
     },
     {
       id: 'landed',
       on: { at: 7_100 * US_PER_MS },
       caption:
-        'The last writes of C have landed, and it has reported Stopped. Only then did the owner let B write.',
+        'C’s last writes have completed, and it has reported Stopped. Only then did the owner let B write.',
     },
   ],
   untilUs: 13 * US_PER_S,

@@ -6,10 +6,11 @@ const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 2
 /** The story of pd#4885: PD's leadership moves to another member and back. */
 export const pdFailoverAndBackStory = timestampStory({
   id: 'pd-failover-and-back',
-  title: 'PD fails over, and back',
+  title: 'PD fails over and back',
   shows:
-    'PD has three members. Its leader resigns, another member grants timestamps for two seconds, and then the first is elected again. It must clear its old ' +
-    'state (R-TSO-CLEAR), and must read and raise the saved upper bound before it grants anything (R-TSO-SYNC-FIRST).',
+    'PD has three members. Its leader resigns, another member allocates timestamps for two seconds, and then the first is reelected. ' +
+'It must clear its old state (R-TSO-CLEAR), and must read and raise the saved upper bound before it allocates any timestamps ' +
+'(R-TSO-SYNC-FIRST).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   untilUs: ms(7_000),
@@ -29,7 +30,7 @@ export const pdFailoverAndBackStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'PD has three members. Its leader holds a lease in etcd, and saves an upper bound for the timestamps that it may grant.',
+        'PD has three members. Its leader holds a lease in etcd, and saves an upper bound for the timestamps that it may allocate.',
     },
     { id: 'beat-2', on: { kind: 'pd.stepped-down', nth: 1 }, caption: 'pd-1 resigns.' },
     {
@@ -41,7 +42,7 @@ export const pdFailoverAndBackStory = timestampStory({
       id: 'beat-4',
       on: { kind: 'pd.elected', nth: 3 },
       caption:
-        'pd-1 leads again. It does not go on from its old timestamp: it first reads and raises the saved bound.',
+        'pd-1 is the leader again. Instead of continuing from its old timestamp, it first reads and raises the saved bound.',
     },
   ],
 });

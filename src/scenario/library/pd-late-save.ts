@@ -7,10 +7,11 @@ const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 2
 /** The story of pd#9171: a former PD leader's save of its TSO window arrives late. */
 export const pdLateSaveStory = timestampStory({
   id: 'pd-late-save',
-  title: 'A late save from a former PD leader',
+  title: 'A delayed write from a former PD leader',
   shows:
-    'The link from PD’s leader to etcd is so slow that its lease expires while it is saving an upper bound. By the time the save arrives, another member ' +
-    'leads and has saved a higher one. etcd must reject it, because the sender no longer holds the leader key (R-TSO-SAVE-GUARDED).',
+    'The link from the PD leader to etcd is so slow that its lease expires while it is saving a timestamp upper bound. By the time ' +
+'that write arrives, another member is the leader and has saved a higher bound. etcd must reject the write, because the sender no ' +
+'longer holds the leader key (R-TSO-SAVE-GUARDED).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   config: {
@@ -44,7 +45,7 @@ export const pdLateSaveStory = timestampStory({
       id: 'beat-3',
       on: { kind: 'pd.elected', nth: 2 },
       caption:
-        'The lease of pd-1 has expired, and another member leads. The bound that pd-1 sent is still in flight.',
+        'pd-1’s lease has expired, and another member is the leader. The bound that pd-1 sent is still in flight.',
     },
     {
       id: 'rejected',

@@ -9,8 +9,8 @@ export const pdLeaderPausedStory = timestampStory({
   id: 'pd-leader-paused',
   title: 'A PD leader is paused past its lease',
   shows:
-    'PD’s leader is paused for longer than its lease, and another member is elected. When it resumes, it finds the requests that arrived meanwhile. It must ' +
-    'check its lease before it answers them (R-TSO-POSTCHECK).',
+    'The PD leader is paused for longer than its lease, and another member is elected. When the old leader resumes, it has a backlog ' +
+'of requests. It must check its lease before responding to them (R-TSO-POSTCHECK).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   config: withProductionKeepalive(TIMESTAMP_STORY_CONFIG),
   workload: [MIXED],
@@ -20,7 +20,7 @@ export const pdLeaderPausedStory = timestampStory({
     { at: ms(7_000), do: 'resume', process: 'pd-1' },
   ],
   beats: [
-    { id: 'beat-1', on: { at: 0 }, caption: 'Three members of PD; pd-1 leads.' },
+    { id: 'beat-1', on: { at: 0 }, caption: 'PD has three members, and pd-1 is the leader.' },
     {
       id: 'beat-2',
       on: { kind: 'process.paused', nth: 1 },
@@ -34,7 +34,7 @@ export const pdLeaderPausedStory = timestampStory({
     {
       id: 'beat-4',
       on: { kind: 'process.resumed', nth: 1 },
-      caption: 'pd-1 resumes and finds its lease expired. It steps down, and grants no timestamp.',
+      caption: 'pd-1 resumes and finds that its lease has expired. It steps down without allocating any timestamps.',
     },
   ],
 });

@@ -38,47 +38,47 @@ export const txnFollowStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Accounts are rows in three Regions. In a moment, “pay” moves 7 from account 2 to account 5.',
+      caption: 'The accounts are rows in three Regions. The transaction “pay” is about to move 7 from account 2 to account 5.',
     },
     {
       id: 'locked',
       on: { kind: 'txn.read-for-update', nth: 1, process: SCRIPTED_CLIENT },
       caption:
-        'Each UPDATE locks its row first. The lock is only in the leader’s memory, so it costs no round of Raft.',
+        'Each UPDATE locks its row first. The lock is only in the leader’s memory, so it does not need a Raft round.',
     },
     {
       id: 'waits',
       on: { kind: 'txn.waits', nth: 1, region: 2 },
-      caption: '“rent” wants account 5 too, and waits for it at the store.',
+      caption: '“rent” also needs account 5, and waits for its lock at the store.',
     },
     {
       id: 'committed',
       on: { kind: 'txn.committed', nth: 2, process: SCRIPTED_CLIENT },
       caption:
-        'Both prewrites are on a majority, so the transfer is committed. MySQL gets it once the tide has passed it everywhere.',
+        'Both prewrites are on a majority, so the transfer is committed. MySQL gets it once every Region’s resolved ts has passed it.',
     },
     {
       id: 'repeated',
       on: { kind: 'txn.committed', nth: 3, process: SCRIPTED_CLIENT },
       caption:
-        '“rent” has repeated its statement with a newer timestamp, so it added to the balance that “pay” left.',
+        '“rent” has retried its statement with a newer timestamp, so it added to the balance that “pay” wrote.',
     },
     {
       id: 'on-its-way',
       on: { at: seconds(2.23) },
       caption:
-        'The capture has the rows of “pay”. It writes them to MySQL once the tide has passed their commit ts.',
+        'The capture has the rows of “pay”. It writes them to MySQL once the resolved ts passes their commit ts.',
     },
     {
       id: 'arrived',
       on: { at: seconds(2.485) },
-      caption: 'The tide has passed, and MySQL has “pay” and “rent”.',
+      caption: 'The resolved ts has passed both, and MySQL has “pay” and “rent”.',
     },
     { id: 'tip', on: { at: seconds(4) }, caption: 'A third transfer, “tip”, locks accounts 0 and 1.' },
     {
       id: 'one-phase',
       on: { kind: 'txn.committed', nth: 4, process: SCRIPTED_CLIENT },
-      caption: '“tip” stays within one Region. One log entry commits it, and no lock ever holds the tide.',
+      caption: '“tip” stays within one Region. A single log entry commits it, so no lock ever blocks the resolved ts.',
     },
     {
       id: 'drained',
@@ -92,8 +92,8 @@ export const txnDeadlockStory = defineStory({
   id: 'txn-deadlock',
   title: 'Two transfers deadlock',
   shows:
-    'Each of two transactions locks one account, and then wants the other’s. The deadlock detector, on the leader of the first Region, ' +
-    'fails the request that closes the cycle.',
+    'Two transactions each lock one account, and then request the other’s. The deadlock detector, which runs on the first Region’s ' +
+'leader, fails the request that closes the cycle.',
   ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(4),
   commands: [
@@ -115,7 +115,7 @@ export const txnDeadlockStory = defineStory({
     {
       id: 'locked',
       on: { kind: 'txn.read-for-update', nth: 2, process: SCRIPTED_CLIENT },
-      caption: 'Each has locked the account that pays.',
+      caption: 'Each has locked its source account.',
     },
     {
       id: 'waits',
@@ -126,7 +126,7 @@ export const txnDeadlockStory = defineStory({
     {
       id: 'deadlock',
       on: { kind: 'txn.deadlock', nth: 1 },
-      caption: '“west” asks for account 2, which would close the cycle. Its request fails at once.',
+      caption: '“west” requests account 2, which would close the cycle. Its request fails immediately.',
     },
     {
       id: 'freed',
@@ -136,17 +136,17 @@ export const txnDeadlockStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: '“east” is committed. The application would have to run “west” again.',
+      caption: '“east” is committed. The application would have to retry “west”.',
     },
   ],
 });
 
 export const txnFairQueueStory = defineStory({
   id: 'txn-fair-queue',
-  title: 'A fair queue at a hot row',
+  title: 'Fair locking on a hot row',
   shows:
-    'With fair locking, a release hands the row to the oldest transaction that waits, and the others stay queued. ' +
-    'Then eight threads crowd four rows. “What if?” runs the same without fair locking.',
+    'With fair locking, a released lock goes to the oldest waiting transaction, and the others stay queued. Then eight threads contend ' +
+'for four rows. “What if?” runs the same workload without fair locking.',
   ...SHARED_STORY_FIELDS,
   cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
   workload: [
@@ -165,16 +165,16 @@ export const txnFairQueueStory = defineStory({
     txnCommitCommand(3.5, 'younger'),
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: '“holder” will lock account 5, and two more will want it.' },
+    { id: 'start', on: { at: 0 }, caption: '“holder” will lock account 5, and two more transactions will request it.' },
     {
       id: 'waits',
       on: { kind: 'txn.waits', nth: 1, region: 2 },
-      caption: '“younger” asks first, and waits at the store.',
+      caption: '“younger” requests the lock first, and waits at the store.',
     },
     {
       id: 'queue',
       on: { at: seconds(1.86) },
-      caption: '“older” asks later. The queue is ordered by start ts, so it goes to the front.',
+      caption: '“older” requests it later. The queue is ordered by start ts, so it goes to the front.',
     },
     {
       id: 'handed-over',
@@ -186,23 +186,23 @@ export const txnFairQueueStory = defineStory({
       id: 'repeated',
       on: { at: seconds(2.45) },
       caption:
-        '“older” has repeated its statement with a fresh ts, and kept the lock meanwhile. “younger” now waits for it.',
+        '“older” has retried its statement with a new ts, without releasing the lock. “younger” is now waiting for it.',
     },
     {
       id: 'next',
       on: { kind: 'txn.locked', nth: 3, region: 2 },
-      caption: '“older” commits, and “younger” has its turn.',
+      caption: '“older” commits, and “younger” gets the lock.',
     },
     {
       id: 'crowd',
       on: { at: seconds(4) },
-      caption: 'Eight threads now crowd four other accounts, and queue at each in the same way.',
+      caption: 'Eight threads now contend for four other accounts, and queue for each in the same way.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Without fair locking, a woken waiter must ask again, and may be overtaken. “What if?” shows the cost.',
+        'Without fair locking, a woken waiter must request the lock again, and may be overtaken. “What if?” shows the cost.',
     },
   ],
 });
@@ -247,7 +247,7 @@ export const txnLocksMoveStory = defineStory({
     {
       id: 'split',
       on: { kind: 'txn.locks-moved', nth: 1, region: 4 },
-      caption: 'Region 2 splits. The lock of account 5 follows its key to the new Region, on the same store.',
+      caption: 'Region 2 splits. The lock on account 5 follows its key to the new Region, on the same store.',
     },
     {
       id: 'split-done',
@@ -258,38 +258,38 @@ export const txnLocksMoveStory = defineStory({
       id: 'transfer',
       on: { kind: 'txn.locks-moved', nth: 1, region: 3 },
       caption:
-        'Another store cannot see this memory. So the leader proposes the lock of account 9 before it hands over.',
+        'Other stores cannot see in-memory locks, so the leader proposes the lock on account 9 before transferring leadership.',
     },
     {
       id: 'transferred',
       on: { kind: 'ts.synced', nth: 5 },
-      caption: 'Store 1 leads Region 3 now, and has the lock from the log.',
+      caption: 'Store 1 is now the leader of Region 3, and has the lock from the log.',
     },
     {
       id: 'merge',
       on: { kind: 'txn.locks-moved', nth: 1, region: 2 },
-      caption: 'Region 2 is about to be merged away, and proposes the lock of account 7 first.',
+      caption: 'Region 2 is about to be merged away, and proposes the lock on account 7 first.',
     },
     {
       id: 'merged',
       on: { kind: 'ts.synced', nth: 6 },
-      caption: 'Region 3 has taken over account 7, with its lock.',
+      caption: 'Region 3 has absorbed account 7, along with its lock.',
     },
     {
       id: 'waiters',
       on: { at: seconds(6.05) },
-      caption: 'Three transactions ask for those three rows, and all of them have to wait.',
+      caption: 'Three transactions try to lock those three rows, and all of them have to wait.',
     },
     { id: 'released', on: { at: seconds(6.6) }, caption: '“holder” commits, and releases its locks.' },
     {
       id: 'served',
       on: { kind: 'txn.committed', nth: 5, process: SCRIPTED_CLIENT },
-      caption: 'The three that waited have committed too.',
+      caption: 'The three waiting transactions have committed too.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'They got their rows only when “holder” had committed.',
+      caption: 'They acquired their locks only after “holder” had committed.',
     },
   ],
 });
@@ -298,8 +298,8 @@ export const txnLockLostStory = defineStory({
   id: 'txn-lock-lost',
   title: 'A crash loses locks, but no money',
   shows:
-    'A store dies with two pessimistic locks in its memory. Nobody writes the first row, so its transaction still commits. ' +
-    'Somebody writes the second, and that transaction fails with PessimisticLockNotFound.',
+    'A store crashes with two pessimistic locks in its memory. The first row is not modified in the meantime, so its transaction still ' +
+'commits. The second row is, so its transaction fails with PessimisticLockNotFound.',
   ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(7),
   commands: [
@@ -325,18 +325,18 @@ export const txnLockLostStory = defineStory({
     {
       id: 'lost',
       on: { kind: 'txn.locks-lost', nth: 1 },
-      caption: 'Store 2 dies, and both locks are gone. Their transactions do not know.',
+      caption: 'Store 2 crashes, and both locks are lost. Their transactions do not know yet.',
     },
     {
       id: 'overtaken',
       on: { kind: 'txn.committed', nth: 2, process: SCRIPTED_CLIENT },
-      caption: 'The new leader knows of no lock, so “other” pays into account 6.',
+      caption: 'The new leader has no record of the lock, so “other” pays into account 6.',
     },
     { id: 'lucky', on: { at: seconds(5.3) }, caption: '“lucky” tries to commit.' },
     {
       id: 'amended',
       on: { kind: 'txn.committed', nth: 3, process: SCRIPTED_CLIENT },
-      caption: 'Nobody has written account 4 since “lucky” began, so it commits without its lock.',
+      caption: 'Account 4 has not been modified since “lucky” started, so it commits without its lock.',
     },
     {
       id: 'late',

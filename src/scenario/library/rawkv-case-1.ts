@@ -5,13 +5,13 @@ export const rawkvPipelineStory = rawkvTestCaseStory({
   id: 'rawkv-case-1',
   title: 'RawKV case 1: the pipeline',
   shows:
-    'One store, one capture, and a downstream cluster of one store. Every key is put twice, and in the end the downstream cluster must hold the second value of each.',
+    'One capture replicates a single store to a single-store downstream cluster. Every key is written twice, and the downstream must end up with the second value of each.',
   cluster: SINGLE_STORE,
   beats: [
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Every thread puts v to each of its keys, then v + 1. The changefeed exists from the start.',
+      caption: 'Each thread writes v to each of its keys, then v + 1. The changefeed is running from the start.',
     },
     {
       id: 'initialized',
@@ -21,12 +21,12 @@ export const rawkvPipelineStory = rawkvTestCaseStory({
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'All puts are acknowledged. The run continues until the checkpoint has passed this moment.',
+      caption: 'All puts are acknowledged. The run continues until the checkpoint passes this point.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters are compared key by key: they must be equal.',
+      caption: 'The clusters are compared key by key, and must match.',
     },
   ],
 });

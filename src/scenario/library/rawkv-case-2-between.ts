@@ -20,12 +20,12 @@ export const changefeedBetweenPutsStory = rawkvTestCaseStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Every thread puts v to each of its keys. There is no changefeed yet.',
+      caption: 'Each thread writes v to each of its keys. There is no changefeed yet.',
     },
     {
       id: 'created',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption: 'The capture subscribes and scans all keys, while the threads are still putting v + 1.',
+      caption: 'The capture subscribes and scans all keys, while the threads are still writing v + 1.',
     },
     {
       id: 'initialized',
@@ -35,7 +35,7 @@ export const changefeedBetweenPutsStory = rawkvTestCaseStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters are compared key by key: every key must hold v + 1.',
+      caption: 'The clusters are compared key by key: every value must be v + 1.',
     },
   ],
 });

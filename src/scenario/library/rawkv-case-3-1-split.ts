@@ -6,7 +6,7 @@ export const splitsUnderLoadStory = rawkvTestCaseStory({
   id: 'rawkv-case-3-1-split',
   title: 'RawKV case 3.1: splits under load',
   shows:
-    'Regions are split repeatedly while every key is put twice. Each split ends the subscriptions to the old Region, and no change may be lost between the halves.',
+    'Regions are split repeatedly while every key is written twice. Each split ends the subscriptions to the old Region, and no change may be lost in the process.',
   cluster: THREE_STORES,
   churn: [churnUntilWorkloadEnds('split', 150 * US_PER_MS, 100 * US_PER_MS)],
   beats: [
@@ -25,7 +25,7 @@ export const splitsUnderLoadStory = rawkvTestCaseStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters are compared key by key: every key must hold v + 1.',
+      caption: 'The clusters are compared key by key: every value must be v + 1.',
     },
   ],
 });

@@ -12,8 +12,8 @@ export const mergesUnderLoadStory = rawkvTestCaseStory({
   id: 'rawkv-case-3-2-merge',
   title: 'RawKV case 3.2: merges under load',
   shows:
-    'Neighbouring Regions are merged while every key is put twice, and split again so that there is always something to merge. The surviving leader must ' +
-    'not use stale timestamps.',
+    'Adjacent Regions are merged while every key is written twice, and split again so that there is always something to merge. The ' +
+'surviving leader must not use stale timestamps.',
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
   // With more keys, the workload lasts long enough for several merges even at the small default size.
   workload: [{ ...RAWKV_CASE_WORKLOAD, keys: 40 }],
@@ -32,18 +32,18 @@ export const mergesUnderLoadStory = rawkvTestCaseStory({
     {
       id: 'prepared',
       on: { kind: 'region.merge-prepared', nth: 1 },
-      caption: 'The source stops taking writes, and tells its neighbour where its log ends.',
+      caption: 'The source Region stops accepting writes, and sends the target its last log position.',
     },
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
       caption:
-        'The neighbour has taken over the range. Its leader flushes its cached timestamps, because the source may have used newer ones.',
+        'The target has absorbed the range. Its leader flushes its TSO cache, because the source may have used newer timestamps.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters are compared key by key: every key must hold v + 1.',
+      caption: 'The clusters are compared key by key: every value must be v + 1.',
     },
   ],
 });

@@ -22,7 +22,7 @@ export const readAcrossSplitStory = scriptedStory({
   workload: [],
   untilUs: atSeconds(9),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'A key is written through store 1, which leads Region 1.' },
+    { id: 'start', on: { at: 0 }, caption: 'A key is written through store 1, the leader of Region 1.' },
     {
       id: 'split',
       on: { kind: 'region.updated', nth: 7 },

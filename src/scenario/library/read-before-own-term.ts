@@ -6,8 +6,8 @@ export const readBeforeOwnTermStory = scriptedStory({
   id: 'read-before-own-term',
   title: 'A new leader must commit before it serves reads',
   shows:
-    'Store 1 commits a write with store 3, answers the client, and transfers leadership before store 3 learns of the commit. Store 3 has the entry but only ' +
-    'an older commit index. Its reads must wait until an entry of its own term is committed (R-READ-OWN-TERM).',
+    'Store 1 commits a write with store 3, acknowledges it, and transfers leadership before store 3 learns of the commit. Store 3 has ' +
+'the entry, but an older commit index. It cannot serve reads until an entry from its own term is committed (R-READ-OWN-TERM).',
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
@@ -30,7 +30,7 @@ export const readBeforeOwnTermStory = scriptedStory({
   ],
   untilUs: atSeconds(5),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region on three stores; store 1 leads.' },
+    { id: 'start', on: { at: 0 }, caption: 'One Region has replicas on three stores. Store 1 is the leader.' },
     {
       id: 'late',
       on: { kind: 'fault.began', nth: 2 },
@@ -41,25 +41,25 @@ export const readBeforeOwnTermStory = scriptedStory({
       id: 'written',
       on: { kind: 'client.acked', nth: 3 },
       caption:
-        'Store 3 acknowledges the write, so it is committed and the client is answered. The next message tells store 3 to take over, but not that the write is committed.',
+        'Store 3 acknowledges the write, so it commits and the client gets a response. The next message transfers leadership to store 3, but does not carry the commit.',
     },
     {
       id: 'elected',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-3' },
       caption:
-        'Store 3 leads. It sends the first entry of its term to stores 1 and 2, whose disks are about to stall.',
+        'Store 3 is the leader. It sends the first entry of its term to stores 1 and 2, whose disks are about to stall.',
     },
     {
       id: 'read',
       on: { at: atSeconds(2.8) },
       caption:
-        'A read reaches the new leader. A quorum confirms that it leads, but it cannot know the commit index until its own entry is committed.',
+        'A read reaches the new leader. A quorum confirms its leadership, but it cannot know the commit index until its own entry is committed.',
     },
     {
       id: 'known',
       on: { kind: 'client.acked', nth: 4 },
       caption:
-        'The disks recover. The new entry commits, and the earlier write with it. Now the read is answered.',
+        'The disks recover. The new entry commits, along with the earlier write. Now the read is served.',
     },
   ],
 });

@@ -88,10 +88,11 @@ function diesHalfway(backAt: number): ScenarioCommand[] {
 
 const threeWays = defineStory({
   id: 'reads-three-ways',
-  title: 'Three ways to read from far away',
+  title: 'Three ways to read from a remote zone',
   shows:
-    'PD and all leaders are in zone 1, and three readers are 30 ms away in zone 3. A follower must ask its leader first, so its read is as slow as the leader’s. ' +
-    'But the value stays in the zone, so it costs far less. Only a read of the past asks nobody, and is fast.',
+    'PD and all leaders are in AZ 1, and three readers are 30 ms away in AZ 3. A follower read must get a read index from the leader ' +
+'first, so it is as slow as a leader read. But the data stays within the zone, so it costs far less. Only a stale read is served ' +
+'locally, and is fast.',
   untilUs: 10 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: STORY_CONFIG,
@@ -106,19 +107,19 @@ const threeWays = defineStory({
       id: 'leader',
       on: { at: 0 },
       caption:
-        'A reader in zone 3 gets a timestamp from PD, then the value from the leader. That is two round trips of 30 ms, and 16 kB between zones.',
+        'A reader in AZ 3 gets a timestamp from PD, then the value from the leader. That takes two 30 ms round trips and 16 kB of cross-AZ traffic.',
     },
     {
       id: 'nearest',
       on: { kind: 'read.served', nth: 1, process: 'reader-nearest' },
       caption:
-        'A second reader asks store 3, which must ask the leader how far to apply. That is two round trips again, but the value stays in the zone.',
+        'A second reader queries store 3, which must get a read index from the leader. That is two round trips again, but the value stays in the zone.',
     },
     {
       id: 'stale',
       on: { kind: 'read.served', nth: 1, process: 'reader-stale' },
       caption:
-        'A third reads as of 5 s ago. That is below the safe ts of store 3, which answers alone in less than a millisecond.',
+        'A third reads as of 5 s ago. That is below store 3’s safe ts, so it serves the read locally in under a millisecond.',
       tryNext: 'setReads reader=stale stalenessUs=200ms',
     },
   ],
@@ -135,8 +136,9 @@ const followerWaits = defineStory({
   id: 'reads-follower-waits',
   title: 'What a follower read waits for',
   shows:
-    'A follower read must be as fresh as a read at the leader. So the follower first applies the leader’s read index (R-REPLICA-APPLIED). Async commit asks for more: ' +
-    'the leader raises its max ts for the read (R-REPLICA-MAX-TS), and looks for locks that are not in the log yet (R-REPLICA-LOCKS). Only the present leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
+    'A follower read must be as fresh as a leader read, so the follower first applies its log up to the leader’s read index ' +
+'(R-REPLICA-APPLIED). Async commit requires more: the leader raises its max ts for the read (R-REPLICA-MAX-TS), and checks for ' +
+'locks that are not in the log yet (R-REPLICA-LOCKS). Only the current leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: DISTANT_CLUSTER,
@@ -183,19 +185,19 @@ const followerWaits = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Money moves between two accounts by async commit. A reader in zone 3 reads both from store 3, a follower.',
+        'Money moves between two accounts using async commit. A reader in AZ 3 reads both from store 3, a follower.',
     },
     {
       id: 'apply',
       on: { at: 1 * US_PER_S },
       caption:
-        'Store 3 stops applying its log for a while. Its reads get a read index beyond what it has, and wait.',
+        'Store 3 briefly stops applying its log. Its reads get a read index beyond its applied index, and have to wait.',
     },
     {
       id: 'lock',
       on: { at: 2 * US_PER_S },
       caption:
-        'A transfer gets stuck for a while on its way into the log. Its locks are only in the leader’s memory, so the leader sends them back with the read index.',
+        'A transfer stalls briefly before reaching the log. Its locks are only in the leader’s memory, so the leader returns them with the read index.',
     },
     {
       id: 'max-ts',
@@ -207,12 +209,12 @@ const followerWaits = defineStory({
       id: 'moved',
       on: { at: 5 * US_PER_S },
       caption:
-        'Store 2 takes over, and store 3 hears of that late. It asks store 1, which passes the question on to store 2, where the locks are.',
+        'Store 2 becomes leader, but store 3 does not know yet. Its read index request goes to store 1, which forwards it to store 2, where the locks are.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Every read saw all that was committed before it. Now break it.',
+      caption: 'Every read saw all earlier commits. Now break it.',
     },
   ],
   rate: 0.3,
@@ -220,10 +222,11 @@ const followerWaits = defineStory({
 
 const zoneCut = defineStory({
   id: 'reads-zone-cut',
-  title: 'A zone is cut off: what can it still read?',
+  title: 'What can an isolated zone still read?',
   shows:
-    'A read of the present needs PD and a leader, so it stops with the cut. Reads as of 5 s ago go on until the zone’s safe ts is 5 s old. When the zone is back, ' +
-    'its store is slow to catch up. It takes no new safe ts before it has the data (R-SAFE-TS-INDEX), and answers nothing above the old one (R-STALE-SAFE-TS).',
+    'Reading the latest data requires PD and a leader, so those reads fail as soon as the zone is isolated. Stale reads as of 5 s ago ' +
+'continue until the zone’s safe ts is 5 s old. When the partition heals, the zone’s store is slow to catch up. It does not advance ' +
+'its safe ts until it has the data (R-SAFE-TS-INDEX), or serve reads above the old safe ts (R-STALE-SAFE-TS).',
   untilUs: 16 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: STORY_CONFIG,
@@ -245,18 +248,18 @@ const zoneCut = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Three readers are in zone 3. One asks the leaders, one the nearest replica, and one will read as of 5 s ago.',
+        'Three readers are in AZ 3. One reads from the leaders, one from the nearest replica, and one will read as of 5 s ago.',
     },
     {
       id: 'cut',
       on: { at: 6 * US_PER_S },
       caption:
-        'Zone 3 hears from nobody. Reads of the present get no timestamp. The safe ts of store 3 stands still, but stale reads are still below it.',
+        'AZ 3 is isolated. Reads of the latest data cannot get a timestamp. Store 3’s safe ts stops advancing, but stale reads are still below it.',
     },
     {
       id: 'over',
       on: { kind: 'txn.refused', nth: 1, process: 'store-3' },
-      caption: 'The safe ts is 5 s old. Store 3 says DataIsNotReady, and no other replica is in reach.',
+      caption: 'The safe ts is 5 s old. Store 3 returns DataIsNotReady, and no other replica is reachable.',
     },
     {
       id: 'back',
@@ -267,7 +270,7 @@ const zoneCut = defineStory({
     {
       id: 'caught-up',
       on: { at: 14_500 * US_PER_MS },
-      caption: 'Store 3 catches up, and answers for its zone again. Now break it.',
+      caption: 'Store 3 catches up, and serves its zone’s reads again. Now break it.',
     },
   ],
   rate: 0.7,
@@ -277,8 +280,9 @@ const lockHoldsSafeTs = defineStory({
   id: 'reads-lock-holds-safe-ts',
   title: 'One lock sends all stale reads to the leader',
   shows:
-    'A client dies, and leaves one lock in Region 2. The safe ts of the whole Region stays below that lock, so stale reads of other accounts soon go to the leader: ' +
-    'their latency and their bill jump. A new leader must find the lock before it advances the safe ts (R-SAFE-TS-LOCKS).',
+    'A client crashes and leaves one lock in Region 2. The whole Region’s safe ts stays below that lock, so stale reads of other ' +
+'accounts soon fall back to the leader, and their latency and traffic cost jump. A new leader must find the lock before it ' +
+'advances the safe ts (R-SAFE-TS-LOCKS).',
   untilUs: 10 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
   config: STORY_CONFIG,
@@ -298,30 +302,30 @@ const lockHoldsSafeTs = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'A reader in zone 3 reads accounts 2 to 9 as of 1.5 s ago, from store 3. They are in Region 2, and so is account 1.',
+        'A reader in AZ 3 reads accounts 2 to 9 as of 1.5 s ago, from store 3. They are in Region 2, and so is account 1.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'A client dies with its transfer half committed. Its lock on account 1 holds the safe ts of Region 2.',
+        'A client crashes with its transfer half committed. Its lock on account 1 blocks Region 2’s safe ts.',
     },
     {
       id: 'refused',
       on: { kind: 'txn.refused', nth: 1, process: 'store-3' },
       caption:
-        'The reads are above that safe ts now. Store 3 says DataIsNotReady, and each value comes from the leader, 30 ms away.',
+        'The reads are now above that safe ts. Store 3 returns DataIsNotReady, so each value comes from the leader, 30 ms away.',
     },
     {
       id: 'moved',
       on: { at: 5 * US_PER_S },
-      caption: 'Store 1 takes Region 2 over. It scans the locks first, and the safe ts stays where it is.',
+      caption: 'Store 1 becomes leader of Region 2. It scans the locks first, so the safe ts does not advance.',
     },
     {
       id: 'resolved',
       on: { at: 7 * US_PER_S },
       caption:
-        'The client is back, and commits the lock. Two rounds later store 3 answers again. Now break it.',
+        'The client is back, and commits the lock. Two rounds later, store 3 serves reads again. Now break it.',
     },
   ],
   rate: 0.5,
@@ -331,8 +335,9 @@ const throughMerge = defineStory({
   id: 'reads-through-merge',
   title: 'The safe ts through merges and a split',
   shows:
-    'A safe ts speaks for a range of keys, so it must change with the range. A merged Region takes the lower of the two (R-SAFE-TS-MERGE-MIN), and the new half of a split has none. ' +
-    'The source of a merge stops advancing as soon as PrepareMerge commits, since the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
+    'A safe ts covers a key range, so it must change when the range does. A merged Region takes the lower of the two ' +
+'(R-SAFE-TS-MERGE-MIN), and a newly split Region starts without one. The source of a merge stops advancing its safe ts as soon as ' +
+'PrepareMerge commits, because the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
   untilUs: 14 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 3 },
   config: STORY_CONFIG,
@@ -366,13 +371,13 @@ const throughMerge = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Account 0 is in Region 1, and the others are in Region 2. A reader in zone 3 reads as of 1.5 s ago.',
+        'Account 0 is in Region 1, and the others are in Region 2. A reader in AZ 3 reads as of 1.5 s ago.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'A client dies, and leaves a lock that holds the safe ts of Region 2. That of Region 1 goes on.',
+        'A client crashes, leaving a lock that blocks Region 2’s safe ts. Region 1’s keeps advancing.',
     },
     {
       id: 'merged',
@@ -383,18 +388,18 @@ const throughMerge = defineStory({
       id: 'split',
       on: { at: 7 * US_PER_S },
       caption:
-        'The lock is gone, and the Region splits again. The new Region 3 has no safe ts until its leader’s next round.',
+        'The lock is resolved, and the Region splits again. The new Region 3 has no safe ts until its leader’s next round.',
     },
     {
       id: 'lagging',
       on: { at: 9 * US_PER_S },
       caption:
-        'Region 3 is merged back, but only store 2 applies that, and takes writes for its keys. Store 1 still leads Region 3, and must stop its safe ts.',
+        'Region 3 is merged back, but only store 2 applies the merge and accepts writes. Store 1 is still Region 3’s leader, and must stop advancing its safe ts.',
     },
     {
       id: 'caught-up',
       on: { at: 12 * US_PER_S },
-      caption: 'Stores 1 and 3 catch up. Neither has vouched for a write that it lacked. Now break it.',
+      caption: 'Stores 1 and 3 catch up. Neither let its safe ts pass a write that it was missing. Now break it.',
     },
   ],
   rate: 0.6,
@@ -402,10 +407,11 @@ const throughMerge = defineStory({
 
 const tooOld = defineStory({
   id: 'reads-too-old',
-  title: 'A stale read older than garbage collection allows',
+  title: 'A stale read below the GC safe point',
   shows:
-    'Old versions are kept for 2 s here, and ten minutes in a real cluster. A reader asks for 5 s ago. The store cannot tell a collected version from one that never was, ' +
-    'so the client compares its timestamp with the safe point, and fails with error 9006 (R-STALE-GC). Without the rule it finds accounts missing.',
+    'Old versions are kept for 2 s here, and for ten minutes in a real cluster. A reader requests data as of 5 s ago. The store cannot ' +
+'distinguish a garbage-collected version from one that never existed, so the client compares its timestamp with the GC safe point, ' +
+'and fails with error 9006 (R-STALE-GC). Without the rule, accounts are missing from the result.',
   untilUs: 9 * US_PER_S,
   cluster: DISTANT_CLUSTER,
   config: {
@@ -420,19 +426,19 @@ const tooOld = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'A reader in zone 3 reads as of 1.5 s ago. Versions are kept for 2 s after they are replaced.',
+      caption: 'A reader in AZ 3 reads as of 1.5 s ago. Versions are kept for 2 s after they are overwritten.',
     },
     {
       id: 'collected',
       on: { kind: 'gc.collected', nth: 1 },
       caption:
-        'Stores collect old versions. They hear of each safe point a second later than the reader does.',
+        'The stores garbage collect old versions. They learn each safe point a second later than the reader does.',
     },
     {
       id: 'too-old',
       on: { at: 6 * US_PER_S },
       caption:
-        'The reader now asks for 5 s ago, below the safe point. It throws each answer away, and fails with error 9006. Now break it.',
+        'The reader now reads as of 5 s ago, below the safe point. It discards each response, and fails with error 9006. Now break it.',
     },
   ],
   rate: 0.5,

@@ -5,9 +5,9 @@ import { defineStory } from './story.ts';
 /** The introductory story for readers who have never heard of a resolved ts. */
 export const resolvedTsStory = defineStory({
   id: 'resolved-ts',
-  title: 'What a resolved ts is',
+  title: 'How the resolved ts works',
   shows:
-    'Why a Region cannot claim to be complete up to now, what its resolved ts promises instead, and why one slow Region holds back the whole changefeed.',
+    'Why a Region cannot guarantee that it has reported every write up to now, what its resolved ts guarantees instead, and why one slow Region blocks the whole changefeed.',
   seed: 5,
   cluster: { ...CDC_CLUSTER, splitKeys: ['h', 'q'] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
@@ -31,7 +31,7 @@ export const resolvedTsStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Three Regions share the keys, and the tide has a column for each. Depth is age: the upper edge is now, and everything below it is older.',
+        'The keys are split into three Regions, each with its own watermark column. The top edge is now, and deeper means older.',
     },
     {
       id: 'stamped',
@@ -43,34 +43,34 @@ export const resolvedTsStory = defineStory({
       id: 'resolved',
       on: { at: 2_700 * US_PER_MS },
       caption:
-        'So a Region cannot claim to be complete up to now. It publishes a resolved ts below every write in flight: the surface of its water. No write will ever land below it.',
+        'So a Region cannot be complete up to now. It publishes a resolved ts below every in-flight write, drawn as the water level. No new write will ever commit below it.',
     },
     {
       id: 'feed',
       on: { at: 3_900 * US_PER_MS },
       caption:
-        'The changefeed sends the rows that are final to the downstream cluster. When they have arrived, the checkpoint follows.',
+        'The changefeed sends the resolved rows to the downstream cluster. Once they are written, the checkpoint advances.',
     },
     {
       id: 'held',
       on: { kind: 'fault.began', nth: 1 },
       caption:
-        'Now store 2 stops applying Region 2. Its writes stay in flight, so its resolved ts stands still. Regions 1 and 3 move on, but a changefeed’s resolved ts is that of its lowest Region.',
+        'Now store 2 stops applying Region 2’s log. Its writes stay in flight, so its resolved ts stalls. Regions 1 and 3 advance, but a changefeed’s resolved ts is the minimum of its Regions’.',
     },
     {
       id: 'waiting',
       on: { at: 7 * US_PER_S },
       caption:
-        'Rows of the other Regions wait in the sorter: sending them would give the downstream cluster a state that never existed. The lag grows: Region 2 is ' +
-        'holding the changefeed back.',
+        'Rows from the other Regions wait in the sorter: sending them would give the downstream a state that never existed. The lag grows ' +
+'because Region 2 is blocking the changefeed.',
       tryNext: 'heal id=slow-apply',
     },
     {
       id: 'healed',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'Store 2 applies again, and the waiting rows leave in order. The resolved ts marks what is complete, and the checkpoint what has arrived. The gap up to ' +
-        'now is what a disaster would lose.',
+        'Store 2 resumes, and the waiting rows are sent in order. The resolved ts marks what is complete, and the checkpoint what is ' +
+'replicated. A disaster would lose everything newer.',
       tryNext: 'kill process=store-2',
     },
   ],

@@ -23,8 +23,9 @@ export const resolvedTsLockFreeStory = defineStory({
   id: 'rts-lock-free',
   title: 'Resolved ts without a lock per write',
   shows:
-    'Store 1 takes a memory lock for each RawKV write, as TiKV does. Store 2 takes none: it stamps a write as it proposes it, so the first unapplied write in a ' +
-    'Region’s log is the oldest. One write gets stuck on each store. The lock holds back every Region of store 1; on store 2 only the write’s own Region waits.',
+    'Store 1 takes a memory lock for each RawKV write, as TiKV does. Store 2 does not: it assigns a write’s timestamp when proposing ' +
+'it, so the first unapplied write in a Region’s log is the oldest. One write gets stuck on each store. The lock blocks every ' +
+'Region on store 1, while on store 2 only the write’s own Region is blocked.',
   seed: 12,
   cluster: {
     ...CDC_CLUSTER,
@@ -43,7 +44,7 @@ export const resolvedTsLockFreeStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Store 1 leads Regions 1 and 2, and locks each write. Store 2 leads Regions 3 and 4, and takes no locks.',
+        'Store 1 is the leader of Regions 1 and 2, and locks each write. Store 2 is the leader of Regions 3 and 4, and does not use locks.',
     },
     {
       id: 'stuck',
@@ -54,13 +55,13 @@ export const resolvedTsLockFreeStory = defineStory({
       id: 'apart',
       on: { at: 3_500 * US_PER_MS },
       caption:
-        'The lock on store 1 holds back Region 1 as well. On store 2 only Region 4 waits, and Region 3 goes on.',
+        'The lock on store 1 blocks Region 1 as well. On store 2, only Region 4 is blocked, and Region 3 keeps advancing.',
     },
     {
       id: 'healed',
       on: { at: HEAL_AT_US },
       caption:
-        'Both writes are applied, and all Regions catch up. Neither way let a resolved ts pass a write in flight.',
+        'Both writes are applied, and all Regions catch up. Neither approach let the resolved ts pass an in-flight write.',
     },
   ],
   untilUs: 7 * US_PER_S,

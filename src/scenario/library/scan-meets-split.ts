@@ -30,7 +30,7 @@ export const scanMeetsSplitStory = defineStory({
     {
       id: 'subscribed',
       on: { kind: 'cdc.subscribed', nth: 1 },
-      caption: 'The changefeed subscribes, and its incremental scan begins.',
+      caption: 'The changefeed subscribes, and its incremental scan starts.',
     },
     {
       id: 'error',

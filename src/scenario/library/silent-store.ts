@@ -5,10 +5,10 @@ import { defineStory, withProductionKeepalive } from './story.ts';
 /** The story of tikv#15567: one silent store must not delay the resolved ts. */
 export const silentStoreStory = defineStory({
   id: 'silent-store',
-  title: 'One silent store does not delay the resolved ts',
+  title: 'One unresponsive store does not delay the resolved ts',
   shows:
-    'Store 3 freezes and does not answer CheckLeader. Two of three stores are a quorum, so each round ends as soon as they have answered. Older TiKV ' +
-    'versions waited for every store, and one dead store delayed every resolved ts by the 5-second timeout.',
+    'Store 3 hangs and does not respond to CheckLeader. Two of three stores are a quorum, so each round ends as soon as they respond. ' +
+'Older TiKV versions waited for every store, so one unresponsive store delayed every resolved ts by the 5-second timeout.',
   seed: 6,
   cluster: CDC_CLUSTER,
   config: withProductionKeepalive({
@@ -18,16 +18,16 @@ export const silentStoreStory = defineStory({
   workload: [mixedTraffic({ endAtUs: 12 * US_PER_S })],
   commands: [{ at: 2 * US_PER_S, do: 'pause', process: 'store-3' }],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Three stores hold the Region; store 1 leads.' },
+    { id: 'start', on: { at: 0 }, caption: 'The Region has replicas on three stores. Store 1 is the leader.' },
     {
       id: 'silent',
       on: { at: 2 * US_PER_S },
-      caption: 'Store 3 freezes. The other two are a quorum, so writes and the resolved ts keep advancing.',
+      caption: 'Store 3 hangs. The other two are a quorum, so writes continue and the resolved ts keeps advancing.',
     },
     {
       id: 'later',
       on: { at: 8 * US_PER_S },
-      caption: 'Six seconds later, the Region and the changefeed are as fresh as before.',
+      caption: 'Six seconds later, neither the Region’s resolved ts nor the changefeed has fallen behind.',
     },
   ],
   untilUs: 13 * US_PER_S,

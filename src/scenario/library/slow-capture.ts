@@ -5,10 +5,11 @@ import { defineStory } from './story.ts';
 /** The story of tikv#10135: the memory quota of event feeds. */
 export const slowCaptureStory = defineStory({
   id: 'slow-capture',
-  title: 'A frozen capture fills the stores’ quota',
+  title: 'A hung capture exhausts a store’s memory quota',
   shows:
-    'The capture freezes for two seconds while writes continue. Its events wait in the stores’ memory, under a small quota. When that is used up, the store ' +
-    'ends the subscription with Congested and drops the events. The capture resubscribes and scans what it missed. Nothing is lost, and memory stays ' +
+    'The capture hangs for two seconds while writes continue. Its events are buffered in the stores’ memory, which has a small quota. ' +
+'When the quota is exhausted, the store ends the subscription with Congested and drops the events. The capture resubscribes and ' +
+'scans what it missed. Nothing is lost, and memory stays ' +
     'bounded.',
   seed: 10,
   cluster: CDC_CLUSTER,
@@ -29,13 +30,13 @@ export const slowCaptureStory = defineStory({
       id: 'paused',
       on: { at: 2 * US_PER_S },
       caption:
-        'The capture freezes. Its flow-control window closes, and the store buffers what it cannot send.',
+        'The capture hangs. Its flow-control window closes, and the store buffers what it cannot send.',
     },
     {
       id: 'congested',
       on: { kind: 'cdc.error', nth: 1 },
       caption:
-        'The quota is used up. The store cannot refuse applied writes, so it ends the subscription with Congested.',
+        'The quota is exhausted. The store cannot reject writes that are already applied, so it ends the subscription with Congested.',
     },
     {
       id: 'back',

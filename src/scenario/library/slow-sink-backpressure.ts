@@ -5,7 +5,7 @@ import { defineStory } from './story.ts';
 /** The story of tiflow#4055: where rows queue up when a target is slow, and why none of them may wait for a resolved ts. */
 export const slowSinkBackpressureStory = defineStory({
   id: 'slow-sink-backpressure',
-  title: 'Backpressure from a slow Kafka',
+  title: 'Backpressure from a slow Kafka broker',
   shows:
     'Kafka becomes slow. Rows fill the capture’s sink, then its sorter, then the stores’ memory, each up to its quota. In the end a store drops its ' +
     'subscriptions with Congested, and the captures scan again later. That quota is shared, so the second changefeed falls behind too.',
@@ -62,12 +62,12 @@ export const slowSinkBackpressureStory = defineStory({
       id: 'congested',
       on: { kind: 'cdc.error', nth: 1 },
       caption:
-        'A store’s quota is used up. It ends every subscription to the Region with Congested, the second changefeed’s too, and they must scan again.',
+        'A store’s quota is exhausted. It ends every subscription to the Region with Congested, including the second changefeed’s, and both must rescan.',
     },
     {
       id: 'healed',
       on: { at: 7 * US_PER_S },
-      caption: 'Kafka is fast again, and takes the backlog.',
+      caption: 'Kafka has recovered, and the backlog drains.',
     },
     {
       id: 'drained',

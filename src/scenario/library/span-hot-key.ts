@@ -9,8 +9,9 @@ export const spanHotKeyStory = defineStory({
   id: 'span-hot-key',
   title: 'Splitting spans to spread a hot range',
   shows:
-    'Nearly all writes go to three of seventeen Regions. As one span, the whole key space is on one capture. Split by Region count, two captures still do ' +
-    'most of the work. Split by written keys, all three share it. If a single Region is too hot, an operator can name a split key.',
+    'Nearly all writes go to three of 17 Regions. With a single span, one capture handles the whole key space. When spans are split by ' +
+'Region count, two captures still do most of the work. When they are split by written keys, all three share the load. If a single ' +
+'Region is too hot, an operator can specify a split key.',
   seed: 4,
   cluster: {
     ...CDC_CLUSTER,
@@ -61,12 +62,12 @@ export const spanHotKeyStory = defineStory({
       id: 'regions',
       on: { at: 4 * US_PER_S },
       caption:
-        'Split by Region count, each capture gets three spans. But the hot Regions are neighbours, and two of them stay together.',
+        'Splitting by Region count gives each capture three spans. But the hot Regions are adjacent, and two of them stay together.',
     },
     {
       id: 'writes',
       on: { at: 8 * US_PER_S },
-      caption: 'Split by written keys, the cold Regions share a few spans, and each hot one has its own.',
+      caption: 'Splitting by written keys groups the cold Regions into a few spans, and gives each hot one its own.',
     },
     {
       id: 'by-hand',

@@ -28,13 +28,13 @@ export const splitBehindLeaderStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'One Region, led by store 1, and a capture that subscribes to all of it.',
+      caption: 'There is one Region, with its leader on store 1. A capture subscribes to all of it.',
     },
     {
       id: 'stalled',
       on: { at: 2 * US_PER_S },
       caption:
-        'Store 1 stops applying. It still leads, appends and commits, so it looks healthy from outside.',
+        'Store 1 stops applying its log. It is still the leader, and still appends and commits, so it looks healthy.',
     },
     {
       id: 'split',
@@ -46,7 +46,7 @@ export const splitBehindLeaderStory = defineStory({
       id: 'write',
       on: { at: 6 * US_PER_S },
       caption:
-        'Store 1 refuses a put to the left half. That store has the old epoch, so no follower confirms it, and it publishes no resolved ts.',
+        'Store 1 rejects a put to the left half. It has the old epoch, so no follower confirms its leadership, and it cannot publish a resolved ts.',
     },
     {
       id: 'healed',

@@ -8,8 +8,8 @@ export const splitVoteStory = scriptedStory({
   id: 'split-vote',
   title: 'A split vote',
   shows:
-    'The leader dies, and the timers of its two followers run out almost together. Each votes for itself before it hears from the other, so the term has no ' +
-    'leader. Both draw new random timeouts, and the first to run out wins the next term.',
+    'The leader crashes, and its two followers time out almost simultaneously. Each votes for itself before it hears from the other, ' +
+'so no leader is elected in that term. Both pick new random timeouts, and the first to time out wins the next term.',
   seed: 7,
   cluster: { splitKeys: [] },
   workload: [],
@@ -26,35 +26,35 @@ export const splitVoteStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Store 1 leads. Every heartbeat restarts the election timers of the other two.',
+      caption: 'Store 1 is the leader. Every heartbeat resets the followers’ election timers.',
     },
     {
       id: 'dies',
       on: { at: atSeconds(1) },
       caption:
-        'Store 1 dies, and the link between the others is slow. Their timers are random, but this time nearly equal.',
+        'Store 1 crashes, and the link between the others is slow. Their timeouts are random, but this time nearly equal.',
     },
     {
       id: 'ask',
       on: { at: atSeconds(2.65) },
-      caption: 'Both timers have run out. The two pre-votes cross on the link, and both are granted.',
+      caption: 'Both followers have timed out. Their pre-vote requests cross in flight, and both are granted.',
     },
     {
       id: 'split',
       on: { at: atSeconds(3.25) },
       caption:
-        'Each candidate has voted for itself, and has no vote left for the other. Term 7 gets no leader.',
+        'Each candidate has voted for itself, so it cannot vote for the other. Term 7 ends without a leader.',
     },
     {
       id: 'again',
       on: { at: atSeconds(4.15) },
-      caption: 'Both have drawn a new random timeout. This time store 2 is well ahead, and asks alone.',
+      caption: 'Both have picked a new random timeout. This time store 2 times out well before store 3, and campaigns alone.',
     },
     {
       id: 'elected',
       on: { at: atSeconds(4.95) },
       caption:
-        'Store 3 has voted for store 2, which leads term 8. The split vote cost the client a second election.',
+        'Store 3 has voted for store 2, the leader for term 8. The split vote made the client wait for a second election.',
     },
   ],
 });

@@ -6,8 +6,9 @@ export const sqlSinkStory = defineStory({
   id: 'sql-sink',
   title: 'MySQL sink: a wrong sum during replay',
   shows:
-    'Each transfer of a bank reaches an SQL database as one transaction, so the sum of all balances is right there too. Then the writing capture is killed. ' +
-    'The next one resumes from the checkpoint and writes older balances over newer ones. The sum is wrong until it has passed its predecessor’s last ' +
+    'Each bank transfer reaches a SQL database as one transaction, so the total balance is correct there too. Then the writing capture ' +
+'is killed. The next one resumes from the checkpoint and overwrites newer balances with older ones. The total is wrong until the ' +
+'replay passes the previous capture’s last ' +
     'write.',
   seed: 5,
   untilUs: 30 * US_PER_S,
@@ -33,7 +34,7 @@ export const sqlSinkStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Four threads move money between forty accounts. Each transfer reaches the database as one transaction; click mysql-1 to read the statements.',
+        'Four threads move money between 40 accounts. Each transfer reaches the database as one transaction; click mysql-1 to read the statements.',
     },
     {
       id: 'slow',
@@ -50,13 +51,13 @@ export const sqlSinkStory = defineStory({
       id: 'again',
       on: { kind: 'owner.elected', nth: 2 },
       caption:
-        'The dead capture’s lease has expired, and the other capture resumes from the checkpoint. It writes old balances over new ones: watch the sum.',
+        'The killed capture’s lease has expired, and the other one resumes from the checkpoint. It overwrites new balances with old ones: watch the sum.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'The replay has caught up, so the sum is right again. A reader cannot tell that the data was inconsistent.',
+        'The replay has caught up, so the sum is correct again. A reader cannot tell that the data was inconsistent.',
     },
   ],
 });

@@ -7,9 +7,9 @@ export const staleLeaderStory = defineStory({
   id: 'stale-leader',
   title: 'A stale leader must not publish a resolved ts',
   shows:
-    'Store 1 is cut off from the other stores and the clients, but still reaches PD and its capture. The others elect a new leader and keep writing. Store ' +
-    '1 gets fresh timestamps, but must confirm its leadership with a quorum before it publishes one as resolved. Check-quorum is off, so it never steps ' +
-    'down by itself.',
+    'Store 1 is partitioned from the other stores and the clients, but can still reach PD and its capture. The others elect a new ' +
+'leader and keep accepting writes. Store 1 gets new timestamps, but must confirm its leadership with a quorum before it publishes ' +
+'one as the resolved ts. Check-quorum is disabled, so it never steps down on its own.',
   seed: 2,
   cluster: CDC_CLUSTER,
   config: {
@@ -48,7 +48,7 @@ export const staleLeaderStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Store 1 leads the Region, and streams its changes to a capture.',
+      caption: 'Store 1 is the Region’s leader, and streams its changes to a capture.',
     },
     {
       id: 'cut',
@@ -59,12 +59,12 @@ export const staleLeaderStory = defineStory({
       id: 'elected',
       on: { kind: 'raft.role-changed', nth: 11, region: 1 },
       caption:
-        'The others miss their heartbeats and elect a leader. Store 1 still believes that it leads, but no quorum confirms it, so it publishes no resolved ts.',
+        'The others stop receiving heartbeats and elect a leader. Store 1 still considers itself the leader, but without a quorum it cannot publish a resolved ts.',
     },
     {
       id: 'healed',
       on: { at: 8_500 * US_PER_MS },
-      caption: 'The links are back. Once store 1 learns of the new term, it sends the capture NotLeader.',
+      caption: 'The partition heals. Once store 1 learns of the new term, it sends NotLeader to the capture.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -9,8 +9,9 @@ export const storageSinkStory = defineStory({
   id: 'storage-sink',
   title: 'S3 sink: files in object storage',
   shows:
-    'A changefeed writes a bank to object storage: a data file every two seconds, the table’s schema, an index that names the newest file, and the ' +
-    'checkpoint. The writing capture is killed just after a flush. The next one reads the index and continues with the next number, so no file is ' +
+    'A changefeed writes bank data to object storage: a data file every two seconds, the table’s schema, an index that points to the ' +
+'latest file, and the checkpoint. The writing capture is killed just after a flush. The next one reads the index and continues ' +
+'with the next file number, so no file is ' +
     'overwritten.',
   seed: 9,
   untilUs: 30 * US_PER_S,
@@ -28,7 +29,7 @@ export const storageSinkStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'The sink buffers changes for two seconds, then writes them as one CSV file. The checkpoint waits before the first change that is not in a file.',
+        'The sink buffers changes for two seconds, then writes them as one CSV file. The checkpoint cannot pass a change that is not in a file yet.',
     },
     {
       id: 'file',
@@ -38,7 +39,7 @@ export const storageSinkStory = defineStory({
     {
       id: 'killed',
       on: { at: KILL_AT_US },
-      caption: 'The writing capture is killed just after a file, before the checkpoint has moved.',
+      caption: 'The writing capture is killed just after writing a file, before the checkpoint has advanced.',
     },
     {
       id: 'drained',

@@ -6,8 +6,8 @@ export const storeLostStory = scriptedStory({
   id: 'store-lost',
   title: 'A store is lost and PD repairs the cluster',
   shows:
-    'Store 3 dies for good. The other stores elect new leaders. After max-store-down-time (4 s here, 30 minutes in production), PD rebuilds each lost ' +
-    'replica on another store, first as a learner and then through joint consensus.',
+    'Store 3 fails permanently. The other stores elect new leaders. After max-store-down-time (4 s here, 30 minutes in production), PD ' +
+'rebuilds each lost replica on another store: it adds a learner, then promotes it through joint consensus.',
   config: {
     ...STORY_CONFIG,
     pd: {
@@ -34,13 +34,13 @@ export const storeLostStory = scriptedStory({
       id: 'crashed',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'Store 3 is gone. The Regions that it led elect new leaders, while PD waits for it to come back.',
+        'Store 3 is down. Regions whose leader was on it elect new leaders, while PD waits for it to come back.',
     },
     {
       id: 'operator',
       on: { kind: 'pd.operator-created', nth: 1 },
       caption:
-        'PD now considers store 3 down, and rebuilds its replicas on the other store in that zone. They are small, so all move at once.',
+        'PD now marks store 3 as Down, and rebuilds its replicas on the other store in that zone. They are small, so they all move concurrently.',
     },
     {
       id: 'repaired',

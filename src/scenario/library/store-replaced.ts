@@ -5,8 +5,8 @@ export const storeReplacedStory = scriptedStory({
   id: 'store-replaced',
   title: 'A store is replaced while clients write',
   shows:
-    'A new store joins the zone of store 2, which is then decommissioned. PD moves every replica before it removes the old store, so no Region ever has ' +
-    'fewer than three and no write fails.',
+    'A new store is added in store 2’s zone, and store 2 is then decommissioned. PD moves every replica before it removes the old ' +
+'store, so no Region is ever under-replicated and no write fails.',
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
     { at: atSeconds(1.5), do: 'addStore', az: 'az-2' },
@@ -18,19 +18,19 @@ export const storeReplacedStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Three stores hold three replicas of each Region, so none of them can be removed yet.',
+      caption: 'Each Region has three replicas on three stores, so no store can be removed yet.',
     },
     { id: 'joined', on: { at: atSeconds(1.5) }, caption: 'Store 4 joins. It is empty.' },
     {
       id: 'offline',
       on: { kind: 'pd.store-state', nth: 1 },
       caption:
-        'Store 2 is Offline. It still serves while PD moves its replicas to store 4, and its leader to a voter that stays.',
+        'Store 2 is Offline. It keeps serving while PD moves its replicas to store 4, and transfers its leader to a remaining voter.',
     },
     {
       id: 'tombstone',
       on: { kind: 'pd.store-state', nth: 2 },
-      caption: 'Store 2 has no replicas left. It becomes Tombstone, and its machine may be switched off.',
+      caption: 'Store 2 has no replicas left. It becomes Tombstone, and its machine can be shut down.',
       tryNext: 'kill process=store-2',
     },
   ],

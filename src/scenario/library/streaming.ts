@@ -62,13 +62,13 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'rows',
         on: { at: seconds(1.5) },
         caption:
-          'Once a second, a watermark marks how far the topic is complete. The table “accounts” then takes in whole transfers and passes them on.',
+          'Once per second, a watermark marks how far the topic is complete. The table “accounts” then ingests whole transfers and passes them on.',
       },
       {
         id: 'barrier',
         on: { at: seconds(3.5) },
         caption:
-          'Once a second, the meta node sends a barrier through all views. Each uploads its changes, and one commit publishes them together.',
+          'Once per second, the meta node sends a barrier through all views. Each uploads its changes, and one commit publishes them together.',
       },
       {
         id: 'age',
@@ -85,16 +85,16 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'flush',
         on: { at: seconds(9.6) },
         caption:
-          'FLUSH starts a checkpoint at once and waits for it. The next query sees everything that the views had consumed.',
+          'FLUSH starts a checkpoint immediately and waits for it. The next query sees everything that the views had consumed.',
       },
     ],
   }),
   streamingStory([streamingClusterSpec([accounts, levels, rich, total, alike])], {
     id: 'ckpt-slow-view',
-    title: 'One slow view holds back all others',
+    title: 'One slow view blocks all the others',
     shows:
-      'Five views of one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four pass each barrier at ' +
-      'once, but still cannot publish. Each late view names what holds it back.',
+      'Five views in one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four ' +
+'process each barrier immediately, but still cannot publish. Each stale view shows what is blocking it.',
     untilUs: seconds(18),
     commands: [
       { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_ROW_US },
@@ -105,7 +105,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'start',
         on: { at: 0 },
         caption:
-          'Five views of one database are published together. Each card shows the age of the data that a query would read.',
+          'Five views in one database are published together. Each card shows the age of the data that a query would read.',
       },
       {
         id: 'slow',
@@ -130,8 +130,9 @@ export const STREAMING_STORIES: readonly Story[] = [
     id: 'ckpt-global-vs-partial',
     title: 'Global and partial checkpoints',
     shows:
-      'Two streaming clusters read the same topic and have the same views. One commits all views together, and the other each view separately. The same view ' +
-      'becomes slow in both. Partial checkpoints keep the other views fresh, at the price of a log.',
+      'Two streaming clusters read the same topic and have the same views. One commits all views together, and the other commits each ' +
+'view separately. The same view becomes slow in both. Partial checkpoints keep the other views fresh, at the cost of retaining a ' +
+'change log.',
     untilUs: seconds(20),
     commands: [
       { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_ROW_US },
@@ -159,7 +160,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'price',
         on: { at: seconds(10.5) },
         caption:
-          'The price is a log: the join’s inputs, “accounts” and “levels”, keep their changes until it has read them.',
+          'The cost is a change log: the join’s inputs, “accounts” and “levels”, retain their changes until it has read them.',
         tryNext: 'sql text="ALTER SYSTEM SET max_lag_epochs = 3" stream=partial',
       },
       {
@@ -200,13 +201,13 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'node',
         on: { at: seconds(5.5) },
         caption:
-          'Now its compute node dies. In the second cluster “accounts” continues, and “total” waits. Queries still read the last commit.',
+          'Now its compute node crashes. In the second cluster, “accounts” continues and “total” waits. Queries still read the last commit.',
       },
       {
         id: 'back',
         on: { at: seconds(8.5) },
         caption:
-          'The node is back. After a back-off, the meta node restores the views at their committed epoch, and they continue from there.',
+          'The node is back. After a backoff, the meta node restores the views at their committed epoch, and they continue from there.',
       },
     ],
   }),
@@ -214,8 +215,8 @@ export const STREAMING_STORIES: readonly Story[] = [
     id: 'ckpt-two-databases',
     title: 'Failure isolation between two databases',
     shows:
-      'Each database has its own checkpoints, as in RisingWave. A compute node with a view of the database “bank” dies, and “audit” continues. Then isolation ' +
-      'is switched off, and the same failure stops both.',
+      'Each database has its own checkpoints, as in RisingWave. A compute node that runs a view in the database “bank” crashes, and ' +
+'“audit” continues. Then isolation is disabled, and the same failure stops both.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(3.5), do: 'kill', process: 'mv-compute-2' },
@@ -235,19 +236,19 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'kill',
         on: { at: seconds(3.5) },
         caption:
-          'The compute node of the view “levels” dies. All of “bank” restarts, while “audit” continues.',
+          'The compute node running the view “levels” crashes. All of “bank” restarts, while “audit” continues.',
       },
       {
         id: 'back',
         on: { at: seconds(5.5) },
         caption:
-          'The node is back. After a back-off, “bank” resumes from its committed offset in the changefeed.',
+          'The node is back. After a backoff, “bank” resumes from its committed offset in the changefeed.',
       },
       {
         id: 'off',
         on: { at: seconds(9.5) },
         caption:
-          'Isolation is off, and the same node dies. Now “audit” stops too, although none of its views runs there.',
+          'Isolation is disabled, and the same node crashes. Now “audit” stops too, although none of its views run there.',
       },
       { id: 'again', on: { at: seconds(11.5) }, caption: 'The node is back, and both databases catch up.' },
     ],
@@ -256,8 +257,9 @@ export const STREAMING_STORIES: readonly Story[] = [
     id: 'ckpt-backfill',
     title: 'Backfilling a new view',
     shows:
-      'A view is created while the others run. It backfills from a snapshot and then from the log, with its own checkpoints, so it holds no other view back. ' +
-      'At first it is too slow ever to catch up, and reports that. Once it is faster, it joins its database. RisingWave 3.0 differs: there, a view that is slow to read the log holds its upstream back.',
+      'A view is created while the others are running. It backfills from a snapshot and then from the log, with its own checkpoints, so ' +
+'it does not block other views. At first it is too slow to ever catch up, and reports that. Once it is faster, it joins its ' +
+'database’s checkpoints. RisingWave 3.0 differs: there, a view that reads the log slowly backpressures its upstream.',
     untilUs: seconds(25),
     commands: [
       sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
@@ -282,7 +284,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'never',
         on: { at: seconds(10.5) },
         caption:
-          'It needs more than a second for each second of changes. At this pace it will never catch up, and SHOW JOBS says so.',
+          'It takes more than a second to process each second of changes. At this rate it will never catch up, as SHOW JOBS reports.',
       },
       {
         id: 'joined',
@@ -338,8 +340,9 @@ export const STREAMING_STORIES: readonly Story[] = [
     id: 'ckpt-query-epoch',
     title: 'Which epoch does a query read?',
     shows:
-      'With partial checkpoints each view has its own epoch, so a query must choose one. The same join of a fresh and a stale view runs under several ' +
-      'policies: consistent but old, fresh but wrong, or after a wait. Each result names the epoch that it read, and why.',
+      'With partial checkpoints, each view has its own epoch, so a query must choose one. The same join of a fresh view and a stale view ' +
+'runs under several policies. The result is consistent but old, fresh but wrong, or delayed. Each result shows which epoch it ' +
+'read, and why.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_ROW_US },
@@ -366,19 +369,19 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'fresh',
         on: { at: seconds(5.6) },
-        caption: 'A query of “accounts” alone reads its newest epoch.',
+        caption: 'A query on “accounts” alone reads its latest epoch.',
       },
       {
         id: 'back',
         on: { at: seconds(7.6) },
         caption:
-          'A join with “levels” reads the newest epoch that both have. The sum is right, but the session has gone back in time.',
+          'A join with “levels” reads the latest epoch that both have. The sum is correct, but the session has moved backward in time.',
       },
       {
         id: 'latest',
         on: { at: seconds(9.6) },
         caption:
-          'The policy “latest” joins the newest epoch of each view. That state never existed, and the sum is not 1000.',
+          'The policy “latest” joins the latest epoch of each view. That state never existed, and the sum is not 1000.',
       },
       {
         id: 'global',
@@ -389,7 +392,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'monotone',
         on: { at: seconds(13.6) },
         caption:
-          'A monotonic session never goes back. Its join waits until “levels” reaches the epoch that the session has already seen.',
+          'A monotonic session never moves backward. Its join waits until “levels” reaches the epoch that the session has already seen.',
       },
       {
         id: 'pinned',
@@ -400,10 +403,11 @@ export const STREAMING_STORIES: readonly Story[] = [
   }),
   streamingStory([streamingClusterSpec([accounts, levels, auditTotal], { retentionUs: seconds(3) })], {
     id: 'ckpt-retention',
-    title: 'A view outlasts the retention of its log',
+    title: 'A view is down longer than the log retention',
     shows:
-      'A view in the database “audit” reads the log of a view in “bank”. “bank” does not wait for other databases, and keeps that log for three seconds. The ' +
-      'reader is down for longer. It keeps its old rows, reports why, and must be created again.',
+      'A view in the database “audit” reads the log of a view in “bank”. “bank” does not wait for other databases, and retains that log ' +
+'for three seconds. The reading view is down for longer than that. It keeps its old rows, reports the reason, and must be ' +
+'recreated.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(3.5), do: 'kill', process: 'mv-compute-3' },
@@ -421,7 +425,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'away',
         on: { at: seconds(3.5) },
-        caption: 'The compute node of “audit.total” dies. “bank” continues, and the log of “levels” grows.',
+        caption: 'The compute node running “audit.total” crashes. “bank” continues, and the log of “levels” grows.',
       },
       {
         id: 'lost',
@@ -432,12 +436,12 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'back',
         on: { at: seconds(8) },
         caption:
-          'The node is back, but the view cannot bridge the gap. It keeps its old rows and reports why.',
+          'The node is back, but the changes that the view needs were truncated. It keeps its old rows and reports the reason.',
       },
       {
         id: 'again',
         on: { at: seconds(12) },
-        caption: 'The view is dropped and created again: a new snapshot needs no old log.',
+        caption: 'The view is dropped and recreated. It starts from a new snapshot, so it does not need the old log.',
       },
     ],
   }),
@@ -448,10 +452,11 @@ export const STREAMING_STORIES: readonly Story[] = [
     ],
     {
       id: 'ckpt-barrier-rpc',
-      title: 'Barriers by two calls or over one stream',
+      title: 'Barriers: two RPCs or one stream',
       shows:
-        'Two streaming clusters have the same views. In one, meta keeps a stream open to each compute node. In the other it makes two calls for each barrier, ' +
-        'InjectBarrier and BarrierComplete, as RisingWave did until 2024. The calls take two round trips, and a node cannot report a failure until it is asked.',
+        'Two streaming clusters have the same views. In one, the meta node keeps a stream open to each compute node. In the other, it ' +
+'makes two RPCs per barrier, InjectBarrier and BarrierComplete, as RisingWave did until 2024. The RPCs take two round trips, and a ' +
+'node cannot report a failure until the next call.',
       untilUs: seconds(12),
       commands: [
         ...farFromMeta('stream'),
@@ -463,7 +468,7 @@ export const STREAMING_STORIES: readonly Story[] = [
           id: 'start',
           on: { at: 0 },
           caption:
-            'The first cluster injects and collects barriers over a stream, the second by two calls. Both are equally fresh.',
+            'The first cluster injects and collects barriers over a stream, and the second uses two RPCs. Both are equally fresh.',
         },
         {
           id: 'far',
@@ -474,17 +479,17 @@ export const STREAMING_STORIES: readonly Story[] = [
           id: 'trips',
           on: { at: seconds(4.5) },
           caption:
-            'A barrier takes one round trip on the stream, and two by calls. The second cluster publishes each epoch later.',
+            'A barrier takes one round trip on the stream, but two with RPCs. The second cluster publishes each epoch later.',
         },
         {
           id: 'fails',
           on: { at: seconds(6.7) },
-          caption: 'The actor of “total” fails in both. On the stream its node says so at once.',
+          caption: 'The actor of “total” fails in both clusters. With the stream, its node reports that immediately.',
         },
         {
           id: 'asked',
           on: { kind: 'stream.restarting', nth: 2 },
-          caption: 'With calls, meta learns of it only when the next InjectBarrier returns an error.',
+          caption: 'With RPCs, the meta node only finds out when the next InjectBarrier returns an error.',
         },
       ],
     },

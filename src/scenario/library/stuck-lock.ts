@@ -7,9 +7,9 @@ export const stuckLockStory = defineStory({
   id: 'stuck-lock',
   title: 'A capture resolves an abandoned lock',
   shows:
-    'A client dies while it holds locks, and nobody reads those keys again. The locks hold back their Region’s resolved ts, and with it the whole ' +
-    'changefeed. The capture (R-RESOLVE-STUCK-LOCKS) scans the locks of a stalled Region, checks each primary, and rolls back only expired transactions. ' +
-    'Without the rule, the resolved ts never advances again.',
+    'A client crashes while holding locks, and those keys are never read again. The locks block their Region’s resolved ts, and ' +
+'therefore the whole changefeed. The capture scans the stalled Region’s locks, checks each primary, and rolls back only expired ' +
+'transactions (R-RESOLVE-STUCK-LOCKS). Without the rule, the resolved ts never advances again.',
   seed: 4,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
@@ -53,24 +53,24 @@ export const stuckLockStory = defineStory({
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'The second client dies and leaves locks behind. Nobody else uses the accounts, so nobody will run into them.',
+        'The second client crashes and leaves locks behind. No other client uses these accounts, so none will resolve the locks.',
     },
     {
       id: 'looked',
       on: { kind: 'puller.locks-scanned', nth: 1 },
       caption:
-        'The resolved ts of Region 2 has stood still for two seconds (4 s in TiCDC), so the capture scans its locks. They have not expired, and it leaves them alone.',
+        'Region 2’s resolved ts has been stuck for two seconds (4 s in TiCDC), so the capture scans its locks. They have not expired, so it leaves them alone.',
     },
     {
       id: 'resolved',
       on: { kind: 'puller.lock-resolved', nth: 1 },
       caption:
-        'The capture scans the locks again. Now the primary has expired, so it rolls the dead transaction back, and the resolved ts advances.',
+        'The capture scans the locks again. The primary has now expired, so it rolls back the abandoned transaction, and the resolved ts advances.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Every raw write has arrived, and none of the dead client’s transfers is half done.',
+      caption: 'Every raw write has been replicated, and none of the crashed client’s transfers is partially applied.',
     },
   ],
   rate: 0.2,

@@ -7,9 +7,9 @@ export const stuckQuorumStory = defineStory({
   id: 'stuck-quorum',
   title: 'Writes commit, but the resolved ts is stuck',
   shows:
-    'An open problem in real TiKV. Region 1 gets a fourth replica while store 2 cannot apply, and so stays at the old epoch. Store 3 does not answer ' +
-    'CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the leader, so the resolved ts is stuck. Only the lag ' +
-    'shows it. Transferring the leadership to store 3 fixes it.',
+    'An open issue in TiKV. Region 1 gets a fourth replica while store 2 cannot apply its log, so store 2 stays at the old epoch. ' +
+'Store 3 does not respond to CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the ' +
+'leader, so the resolved ts is stuck. The only symptom is the lag. Transferring the leader to store 3 fixes it.',
   seed: 11,
   cluster: { ...CDC_CLUSTER, stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
@@ -33,7 +33,7 @@ export const stuckQuorumStory = defineStory({
     { at: 8 * US_PER_S, do: 'transferLeader', region: 1, store: 3 },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Three replicas; store 1 leads.' },
+    { id: 'start', on: { at: 0 }, caption: 'The Region has three replicas. Store 1 is the leader.' },
     {
       id: 'stalled',
       on: { at: 2 * US_PER_S },
@@ -44,13 +44,13 @@ export const stuckQuorumStory = defineStory({
       id: 'joined',
       on: { kind: 'pd.operator-finished', nth: 1 },
       caption:
-        'Store 4 joins, so a quorum is three of four. Writes reach one. The resolved ts does not: store 2 has the old epoch, and store 3 does not answer.',
+        'Store 4 joins, so a quorum is three of four. Writes reach a quorum, but CheckLeader does not: store 2 has the old epoch, and store 3 is not responding.',
     },
     {
       id: 'transferred',
       on: { at: 8 * US_PER_S },
       caption:
-        'Store 3 takes over. It counts itself, so with stores 1 and 4 it has a quorum, and the resolved ts advances again.',
+        'Store 3 becomes leader. Together with stores 1 and 4 it has a quorum, so the resolved ts advances again.',
     },
   ],
   untilUs: 12 * US_PER_S,

@@ -8,9 +8,9 @@ const targetErrorFault = (id: string, given: Readonly<Record<string, string | nu
 
 export const targetRefusesStory = defineStory({
   id: 'target-says-no',
-  title: 'The database says no',
+  title: 'The downstream database returns errors',
   shows:
-    'Deadlocks are tried again, and nobody notices. A schema change without the privilege for it puts the changefeed into warning, and then fails it. After the grant an operator resumes it, and nothing is lost.',
+    'Deadlocks are retried transparently. A DDL that fails for lack of a privilege puts the changefeed in the warning state, and eventually fails it. An operator grants the privilege and resumes the changefeed, with no data loss.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -29,35 +29,35 @@ export const targetRefusesStory = defineStory({
     { ...at(21), do: 'resumeChangefeed', changefeed: 'cf-1' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two tables flow into MySQL.' },
+    { id: 'start', on: { at: 0 }, caption: 'Two tables are replicated to MySQL.' },
     {
       id: 'deadlock',
       on: { kind: 'target.refused', nth: 1 },
       caption:
-        'MySQL rolls a transaction back with a deadlock. The sink sends it again after a random wait, and the changefeed stays normal.',
+        'MySQL rolls back a transaction because of a deadlock. The sink retries after a random backoff, and the changefeed stays normal.',
     },
     {
       id: 'denied',
       on: { kind: 'ddl.failed', nth: 1 },
       caption:
-        'MySQL denies ADD COLUMN. The changefeed warns, and the owner tries again and again. The journal waits; the accounts flow on.',
+        'MySQL denies ADD COLUMN. The changefeed enters the warning state while the owner retries. The journal is blocked, but the accounts keep replicating.',
     },
     {
       id: 'failed',
       on: { kind: 'changefeed.state-changed', nth: 3 },
       caption:
-        'The checkpoint has stood still for too long, and the changefeed fails. That takes 8 s here, and 30 minutes in production.',
+        'The checkpoint has been stuck for too long, so the changefeed fails. That takes 8 s here, and 30 minutes in production.',
     },
     {
       id: 'granted',
       on: at(18),
-      caption: 'The privilege is granted. A failed changefeed does not try again by itself.',
+      caption: 'The privilege is granted, but a failed changefeed does not retry automatically.',
     },
     {
       id: 'resumed',
       on: at(21),
       caption:
-        'An operator resumes it from its checkpoint. From a later one, MySQL would never get the column.',
+        'An operator resumes it from its checkpoint. Resuming from a later timestamp would skip ADD COLUMN.',
     },
     { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'MySQL has the column and every row.' },
   ],

@@ -6,8 +6,9 @@ export const threeStreamsStory = defineStory({
   id: 'three-streams',
   title: 'Three streams, one order',
   shows:
-    'A capture restores whole transactions from the streams of three Regions. Its sorter holds each row until the lowest resolved ts has passed it, so one late ' +
-    'Region delays all of them. TiCDC keeps a transaction whole only within one table, and only with transaction-atomicity=table, which is set here.',
+    'A capture reassembles transactions from the streams of three Regions. Its sorter buffers each row until the lowest resolved ts ' +
+'has passed it, so one slow Region delays all of them. TiCDC only keeps a transaction atomic within one table, and only with ' +
+'transaction-atomicity=table, which is set here.',
   seed: 5,
   untilUs: 12 * US_PER_S,
   stopWhenDrained: true,
@@ -44,12 +45,12 @@ export const threeStreamsStory = defineStory({
       id: 'leave',
       on: { at: 2_200 * US_PER_MS },
       caption:
-        'Once the watermark has passed a transfer, all of its rows are here. They leave together, as SQL.',
+        'Once the watermark passes a transfer, all of its rows have arrived. They are sent together as SQL.',
     },
     {
       id: 'late',
       on: { at: 3_600 * US_PER_MS },
-      caption: 'Region 2 is late, so some transfers are only half here. They wait above the watermark.',
+      caption: 'Region 2 is delayed, so only half of some transfers has arrived. They wait above the watermark.',
     },
     {
       id: 'healed',

@@ -66,12 +66,12 @@ export const STALE_CACHE_CAPTIONS: readonly CaptionSpec[] = [
     id: 'beat-1',
     on: { at: 0 },
     caption:
-      'Store 1 leads Region 1. Early on, store 2 loses its link to PD, so its cached timestamps grow stale.',
+      'Store 1 is the leader of Region 1. Store 2 soon loses its link to PD, so its cached timestamps become stale.',
   },
   {
     id: 'beat-2',
     on: { kind: 'client.acked', nth: 1 },
-    caption: 'Store 1 stamps the first write of key a, and acknowledges it.',
+    caption: 'Store 1 timestamps the first write to key a, and acknowledges it.',
   },
 ];
 

@@ -7,8 +7,8 @@ export const txnBankStory = defineStory({
   id: 'txn-bank',
   title: 'Percolator transactions: a bank',
   shows:
-    'Six threads transfer money between ten accounts in three Regions, while the Regions split and their leaders move. Whoever adds all accounts up in one ' +
-    'snapshot gets 1000, in both clusters.',
+    'Six threads transfer money between ten accounts in three Regions, while the Regions split and their leaders move. The balances ' +
+'add up to 1000 in any snapshot of either cluster.',
   seed: 12,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
@@ -35,13 +35,13 @@ export const txnBankStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Ten accounts hold 100 each, as rows of one table. They lie in three Regions, so most transfers touch two.',
+        'Ten accounts, each a row in one table, start with 100 each. They span three Regions, so most transfers touch two.',
     },
     {
       id: 'lock',
       on: { kind: 'txn.prewrite-proposed', nth: 11 },
       caption:
-        'A transfer locks both accounts before it gets a commit timestamp. The first lock is the primary: its commit decides for both.',
+        'A transfer locks both accounts before it gets a commit timestamp. The first lock is the primary: committing it commits the transaction.',
     },
     {
       id: 'conflict',
@@ -58,7 +58,7 @@ export const txnBankStory = defineStory({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption:
-        'Every transfer has been applied downstream as one transaction. Both clusters hold the same accounts.',
+        'Every transfer has been applied downstream as one transaction. The accounts match in both clusters.',
     },
   ],
 });

@@ -5,9 +5,9 @@ import { RECOVERY_SITE } from './txn-parts.ts';
 /** The story of a client that dies after locking its keys, but before it commits. */
 export const txnLockHoldsResolvedTsStory = defineStory({
   id: 'txn-lock-holds-resolved-ts',
-  title: 'A dead client’s lock holds the resolved ts',
+  title: 'A crashed client’s lock blocks the resolved ts',
   shows:
-    'The client loses its link to store 1 and dies while its transactions hold locks. The resolved ts of their Regions stays below the oldest lock, until ' +
+    'The client loses its link to store 1 and crashes while its transactions hold locks. The resolved ts of their Regions stays below the oldest lock, until ' +
     'another transaction finds that lock expired and rolls it back.',
   seed: 4,
   untilUs: 25 * US_PER_S,
@@ -45,19 +45,19 @@ export const txnLockHoldsResolvedTsStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Eight threads move money between eight accounts in two Regions. Watch both resolved ts in the tide.',
+        'Eight threads move money between eight accounts in two Regions. Watch the resolved ts of both Regions.',
     },
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
       caption:
-        'The client dies. Its locks remain, because the stores cannot know whether it will still commit. The resolved ts of their Regions stands still.',
+        'The client crashes. Its locks remain, because the stores cannot know whether it will still commit. The resolved ts of their Regions stops advancing.',
     },
     {
       id: 'back',
       on: { kind: 'fault.healed', nth: 1 },
       caption:
-        'The client restarts and runs into its own old locks. Nobody may remove them until they expire after three seconds.',
+        'The client restarts and runs into its own old locks. They cannot be removed until they expire, after three seconds.',
     },
     {
       id: 'resolved',
@@ -68,7 +68,7 @@ export const txnLockHoldsResolvedTsStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'No money is lost, and none of the dead client’s unfinished transfers is visible.',
+      caption: 'No money is lost, and none of the crashed client’s unfinished transfers is visible.',
     },
   ],
 });

@@ -8,7 +8,7 @@ export const writeWithoutPdStory = scriptedStory({
   title: 'Writes survive a short PD outage',
   shows:
     'PD is down for less than half a second under heavy writes. Each store caches a second’s worth of timestamps in several batches, so no client notices. ' +
-    'Without R-BATCH-LIST it keeps only the last batch, which runs out at once, and writes fail with TsoBatchUsedUp.',
+    'Without R-BATCH-LIST, a store keeps only the last batch, which runs out immediately, and writes fail with TsoBatchUsedUp.',
   config: {
     ...STORY_CONFIG,
     causalTs: { ...STORY_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
@@ -32,7 +32,7 @@ export const writeWithoutPdStory = scriptedStory({
   untilUs: atSeconds(2.6),
   rate: 0.05,
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two Regions on three stores; PD grants timestamps in batches.' },
+    { id: 'start', on: { at: 0 }, caption: 'Two Regions run on three stores. PD allocates timestamps in batches.' },
     {
       id: 'busy',
       on: { at: atSeconds(1.1) },

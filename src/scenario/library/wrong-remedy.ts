@@ -5,10 +5,10 @@ import { defineStory, STORY_CONFIG } from './story.ts';
 /** An incident like tiflow#9979, in which restarting the stuck capture does not help. */
 export const wrongRemedyStory = defineStory({
   id: 'wrong-remedy',
-  title: 'The obvious remedy is the wrong one',
+  title: 'The obvious mitigation is the wrong one',
   shows:
-    'One capture cannot reach one store, and replication stops. Restarting that capture only brings it back to the same fault. ' +
-    'Moving the leaders off the healthy store ends the incident.',
+    'One capture cannot reach one store, and replication stalls. Restarting the capture does not help, because it runs into the same ' +
+'fault. Evicting the leaders from the healthy store resolves the incident.',
   seed: 4,
   cluster: aStoreDiesStory.cluster,
   config: STORY_CONFIG,
@@ -31,7 +31,7 @@ export const wrongRemedyStory = defineStory({
       id: 'cut',
       on: { at: 2 * US_PER_S },
       caption:
-        'Capture B loses its link to store 3. Clients notice nothing, but the checkpoint stops. What would help?',
+        'Capture B is partitioned from store 3. Clients are unaffected, but the checkpoint stops advancing. What would help?',
     },
     {
       id: 'restart',
@@ -42,18 +42,18 @@ export const wrongRemedyStory = defineStory({
       id: 'again',
       on: { at: 9_500 * US_PER_MS },
       caption:
-        'Capture B is back, is given spans again, and still cannot reach store 3. The lag keeps growing.',
+        'Capture B is back and gets spans again, but still cannot reach store 3. The lag keeps growing.',
     },
     {
       id: 'evict',
       on: { at: 12 * US_PER_S },
       caption:
-        'A capture reads from leaders. So the operator evicts them from store 3, although that store is healthy.',
+        'Captures read from Region leaders, so the operator evicts the leaders from store 3, even though it is healthy.',
     },
     {
       id: 'usual',
       on: { at: 14_500 * US_PER_MS },
-      caption: 'The lag is usual again, with the link still cut.',
+      caption: 'The lag is back to normal, even though the partition remains.',
     },
   ],
   untilUs: 20 * US_PER_S,

@@ -8,8 +8,8 @@ export const ycsbAStory = defineStory({
   id: 'ycsb-a',
   title: 'YCSB A: half reads, half updates',
   shows:
-    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture copies every update to the downstream cluster. The page measures ' +
-    'p99 latency and cross-zone traffic beside a run without CDC.',
+    'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture replicates every update to the ' +
+'downstream cluster. The page compares p99 latency and cross-AZ traffic with a run without CDC.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [RAWKV_CASE_CHANGEFEED] },
   config: RAWKV_CASE_CONFIG,
   workload: [
@@ -29,17 +29,17 @@ export const ycsbAStory = defineStory({
       id: 'mix',
       on: { kind: 'client.acked', nth: 520 },
       caption:
-        'Now half of the operations are reads and half are updates. The hottest of the 500 records gets 4 % of them: watch its Region.',
+        'Now half of the operations are reads and half are updates. The hottest of the 500 records gets 4% of them: watch its Region.',
     },
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'The last operation has been answered. The capture is still sending the remaining changes.',
+      caption: 'The last operation has completed. The capture is still sending the remaining changes.',
     },
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both clusters hold the same records. What has the copy cost the writers?',
+      caption: 'Both clusters have the same records. How much did replication slow down the writes?',
     },
   ],
   untilUs: 15 * US_PER_S,

@@ -7,10 +7,10 @@ export const zombieWriterStory = defineStory({
   id: 'zombie-writer',
   title: 'Fencing a zombie capture',
   shows:
-    'Capture A freezes for longer than its lease, with sorted rows in memory. Its span moves to capture B, which writes newer values. Then A resumes and ' +
-    'writes its old rows before it learns that its lease has expired. TiKV-CDC has no protection against this, and TiCDC’s owner waits longer before it ' +
-    'reassigns a span. Here the downstream cluster rejects an outdated fencing token. Switch R-FENCE off to see the damage, or set config.ticdc.fence to ' +
-    'leaseWait for the other remedy.',
+    'Capture A hangs for longer than its lease, with sorted rows in memory. Its span moves to capture B, which writes newer values. ' +
+'Then A resumes and writes its old rows before it learns that its lease has expired. TiKV-CDC has no protection against this, and ' +
+'TiCDC’s owner waits longer before it reassigns a span. Here the downstream cluster rejects an outdated fencing token. Disable ' +
+'R-FENCE to see the damage, or set config.ticdc.fence to leaseWait to use the waiting approach.',
   seed: 14,
   cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   // Resolved timestamps are rare, so many rows are sorted at once and leave in many batches. When the capture pauses, it still holds most
@@ -31,13 +31,13 @@ export const zombieWriterStory = defineStory({
       id: 'paused',
       on: { at: 2_415 * US_PER_MS },
       caption:
-        'Capture A freezes with rows that are sorted but not sent. Nobody notices yet, and the checkpoint waits.',
+        'Capture A hangs with rows that are sorted but not sent. This is not detected yet, and the checkpoint stalls.',
     },
     {
       id: 'gone',
       on: { kind: 'etcd.lease-expired', nth: 1 },
       caption:
-        'The frozen capture’s lease has expired. Capture B starts from the checkpoint and writes newer values.',
+        'Capture A’s lease has expired. Capture B resumes from the checkpoint and writes newer values.',
     },
     {
       id: 'awake',

@@ -17,7 +17,7 @@ export const ELECTION_SCENARIO = scenarioFromDefinition({
   id: 'basics-election',
   title: 'An election',
   shows:
-    'The leader of a Region dies. The other stores elect a new one, which the old one follows when it returns.',
+    'A Region’s leader crashes. The other stores elect a new one, and the old leader rejoins as a follower.',
   seed: 2,
   cluster: { splitKeys: [] },
   workload: [IDLE_READ_WORKLOAD],
@@ -33,7 +33,7 @@ export const MERGE_SCENARIO = scenarioFromDefinition({
   ...BASE_SCENARIO,
   id: 'basics-merge',
   title: 'A merge',
-  shows: 'A Region stops taking writes, and its neighbour takes over its keys.',
+  shows: 'A Region stops accepting writes, and its neighbor absorbs its keys.',
   seed: 1,
   cluster: { splitKeys: ['m'] },
   workload: [{ ...SCRIPTED_STORY_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: atSeconds(7) }],

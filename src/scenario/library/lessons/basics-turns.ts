@@ -51,12 +51,12 @@ export const DISK_EXERCISE: Turn = {
   answers: defineFeedback(
     {
       waits:
-        'Yes: with {stalled} disks stalled, a={value} reaches **no majority**, so the client waits. Free a disk, and watch the count.',
-      stalled: 'With {stalled} of the three disks stalled, **the client** has no write under way. Now write.',
+        'Yes: with {stalled} disks stalled, a={value} **cannot reach a majority**, so the client waits. Free a disk, and watch the count.',
+      stalled: 'With {stalled} of the three disks stalled, **the client** has no write in progress. Now send a write.',
       writing:
-        'The write a={value} is on its way. Watch **the count**: the leader answers once two disks have it.',
+        'The write a={value} is in flight. Watch **the count**: the leader responds once two disks have it.',
       answered:
-        'The client has its OK for a={value}, because **a majority of disks** has it. One stalled disk cannot stop a write.',
+        'The client got an OK for a={value}, because **a majority of disks** have it. One stalled disk cannot block a write.',
     },
     ({ faults, peers, outcome: { service } }, past, records) => {
       const figures = { stalled: faults.length, value: writesIn(past) };
@@ -83,12 +83,12 @@ export const ELECTION_EXERCISE: Turn = {
   switches: STORES.map((store) => killRestartButton(`store ${store}`, `store-${store}`)),
   answers: defineFeedback(
     {
-      dark: 'All three stores are down, but **their disks** still hold the log. Restart two, and they will elect a leader.',
+      dark: 'All three stores are down, but the log is still on **their disks**. Restart two, and they will elect a leader.',
       alone:
-        'No: **store {store}** is one of three, which is no majority. Alone, it can neither win an election nor commit a write.',
+        'No: **store {store}** is only one of three, which is not a majority. Alone, it cannot win an election or commit a write.',
       electing:
-        'There is no leader, but {running} stores are enough to elect one. They wait for **a timer** to run out.',
-      led: '**Store {store} leads**, elected for term {term}. It can commit writes, because {running} running stores of three are a majority.',
+        'There is no leader, but {running} stores are enough to elect one. They are waiting for **an election timer** to expire.',
+      led: '**Store {store} is the leader** for term {term}. It can commit writes, because {running} of the three stores are running: a majority.',
     },
     ({ stores, peers }) => {
       const upStoreIds = stores.filter(({ health }) => health === 'up').map(({ id }) => id);
@@ -120,7 +120,7 @@ export const REGION_EXERCISE: Turn = {
     operator('Merge', ([first, second]) =>
       first && second ? [{ do: 'mergeRegion', region: first.id }] : [],
     ),
-    operator('Move a leader', (regions) => {
+    operator('Transfer leader', (regions) => {
       const ledBy = (store: number) => regions.filter(({ leader }) => leader === store);
       const [idlest = 0, , busiest = 0] = STORES.toSorted((a, b) => ledBy(a).length - ledBy(b).length);
       const [moved] = ledBy(busiest);
@@ -129,13 +129,13 @@ export const REGION_EXERCISE: Turn = {
   ],
   answers: defineFeedback(
     {
-      one: '**One Region** has all keys, so its leader, store {store}, takes every write. Only a split makes room for more leaders.',
+      one: '**One Region** contains all keys, so its leader, store {store}, handles every write. To get more leaders, split the Region.',
       together:
-        'There are {regions} Regions, but **store {store}** leads them all. A split alone moves no leader.',
-      idle: 'Two stores lead the {regions} Regions, and **store {store}** only follows. It needs a Region’s leader moved to it.',
-      few: 'Each of the {regions} Regions has one leader, so **store {store}** only follows. Three leaders need a third Region: split again.',
+        'There are {regions} Regions, but all their leaders are on **store {store}**. A split does not move leaders.',
+      idle: 'The leaders of the {regions} Regions are on two stores, and **store {store}** has only followers. Transfer a leader to it.',
+      few: 'Each of the {regions} Regions has one leader, so **store {store}** has only followers. Three leaders need a third Region: split again.',
       spread:
-        'Yes: every store leads some of **the {regions} Regions**, so all three take writes. That is how a cluster spreads its load.',
+        'Yes: every store has a leader of one of **the {regions} Regions**, so all three handle writes. That is how a cluster balances load.',
     },
     (frame) => {
       if (!isSettled(frame)) return null;

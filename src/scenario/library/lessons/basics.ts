@@ -17,7 +17,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'leader',
         on: triggerAtSeconds(0.5003),
         caption:
-          'Three servers, called stores, keep the same log: a list of writes. One of them, **the leader**, takes the client’s writes.',
+          'Three servers, called stores, keep the same log: a list of writes. One of them, **the leader**, handles the client’s writes.',
         points: 'write:leader',
       },
       {
@@ -31,7 +31,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'saved',
         on: triggerAtSeconds(0.506),
         caption:
-          'The leader has sent it to the others, its followers, and it is on disk. It is safe, or committed: the client gets **OK**.',
+          'The leader has sent it to the other stores, its followers, and it is on disk. It is committed, so the client gets **OK**.',
         points: 'write:request',
         button: 'Stall a disk, and write',
       },
@@ -47,14 +47,14 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'majority',
         on: triggerAtSeconds(2.106),
         caption:
-          'The leader has a=3 only in memory, and still answers. A write needs **a majority**: any two disks of the three.',
+          'The leader has a=3 only in memory, but still responds. A write needs **a majority**: any two of the three disks.',
         points: 'write:count',
       },
       {
         id: 'stall-disks',
         on: triggerAtSeconds(2.5),
         caption:
-          'Your turn: all disks work again. Stall any of them, and write. Can you make **the client** wait?',
+          'Your turn: all disks have recovered. Stall any of them, and write. Can you make **the client** wait?',
         points: 'write:client',
         ...DISK_EXERCISE,
       },
@@ -68,7 +68,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'too-few',
         on: triggerAtSeconds(3.3),
         caption:
-          'Two disks have stalled. The followers have **a=4 in memory**, but confirm nothing to the leader. Why keep the client waiting?',
+          'Two disks have stalled. The followers have **a=4 in memory**, but do not acknowledge it to the leader. Why keep the client waiting?',
         points: 'write:memory',
         button: 'Cut the power',
       },
@@ -76,15 +76,15 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'dark',
         on: triggerAtSeconds(3.45),
         caption:
-          'The power fails, and **both copies are gone**. The client was promised nothing, and will retry. What if the followers had confirmed early?',
+          'The power fails, and **both copies are lost**. The client never got an OK, so it will retry. What if followers acknowledged early?',
         points: 'write:lost',
-        button: 'Confirm early',
+        button: 'Acknowledge early',
       },
       {
         id: 'disk-rule',
         on: triggerAtSeconds(3.45),
         caption:
-          'The rule: a follower confirms only what is on its disk. Without it, the client is told OK, and **its write is lost**.',
+          'The rule: a follower only acknowledges what is on its disk. Without it, the client gets an OK, but **its write is lost**.',
         points: 'write:loss',
         without: 'R-ACK-AFTER-PERSIST',
       },
@@ -98,7 +98,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'heartbeats',
         on: triggerAtSeconds(1.5),
         caption:
-          'What if the leader dies? Its followers must notice, so it sends them **heartbeats** for as long as it lives.',
+          'What if the leader crashes? Its followers need to notice, so it regularly sends them “I’m alive” messages, called **heartbeats**.',
         points: 'write:speech',
         panes: { conceals: ['timers', 'terms'] },
         button: 'Kill store 1',
@@ -107,17 +107,17 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'timer',
         on: triggerAtSeconds(2.2),
         caption:
-          'Nobody is told of the death. But each follower has **a timer** of random length, and no heartbeat resets it any more.',
+          'The followers are not notified of the crash. But each has **an election timer** with a random timeout, which heartbeats no longer reset.',
         points: 'write:timer',
         panes: { conceals: ['terms'] },
-        button: 'Let it run out',
+        button: 'Let it expire',
       },
       {
         id: 'request',
         on: triggerAtSeconds(2.5786),
         slowMotion: { from: 2_578_100, to: 2_578_600 },
         caption:
-          'Store 3’s timer ran out first, so it is **a candidate**. It begins a new numbered term of office, and asks for votes.',
+          'Store 3 timed out first, so it becomes **a candidate**. It starts a new numbered election period, called a term, and requests votes.',
         points: 'write:candidate',
         button: 'Count the votes',
       },
@@ -126,7 +126,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(2.75),
         slowMotion: { from: 2_578_600, to: 2_580_600 },
         caption:
-          'Its own vote and store 2’s are **a majority**, so it leads. Each store votes once per term, so no term has two leaders.',
+          'Its own vote and store 2’s make **a majority**, so it becomes leader. Stores vote once per term, so no term has two leaders.',
         points: 'write:count',
         button: 'Restart store 1',
       },
@@ -135,7 +135,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(4.08),
         slowMotion: { from: 4_074_200, to: 4_076_300 },
         caption:
-          '**The old leader** is back. It hears of the newer term, follows store 3, and gets the write it missed. This protocol is Raft.',
+          '**The old leader** is back. It learns of the newer term, follows store 3, and gets the write it missed. This protocol is Raft.',
         points: 'write:store-1',
       },
       {
@@ -156,16 +156,16 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'behind',
         on: triggerAtSeconds(2.9),
         caption:
-          'May any store lead? The second write is committed, but its way to store 3 is slow, so it is **still missing** there.',
+          'Can any store become leader? The second write is committed, but the link to store 3 is slow, so it is **still missing** there.',
         points: 'write:missing',
-        button: 'Let it ask for votes',
+        button: 'Let it request votes',
       },
       {
         id: 'refused',
         on: triggerAtSeconds(3.1),
         slowMotion: { from: 3_002_400, to: 3_004_600 },
         caption:
-          'Store 3 asks for votes, and **both others refuse**. A leader’s log overrules all others, and store 3’s lacks the second write.',
+          'Store 3 requests votes, and **both others refuse**. A leader’s log overwrites all others, and store 3’s is missing the second write.',
         points: 'write:refusal',
         button: 'Vote for it anyway',
       },
@@ -173,7 +173,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'vote-rule',
         on: triggerAtSeconds(3.1),
         caption:
-          'The rule: never vote for a log that is behind your own. Without it, store 3 wins, and **a committed write is lost**.',
+          'The rule: never vote for a candidate whose log is behind yours. Without it, store 3 wins, and **a committed write is lost**.',
         points: 'write:loss',
         without: 'R-VOTE-LOG-CHECK',
       },
@@ -187,7 +187,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'one',
         on: triggerAtSeconds(1),
         caption:
-          'A range of keys is a Region. **This one** holds all keys. Its leader appends writes to copies in other data centres, or zones.',
+          'A Region is a range of keys. **This one** contains all keys. Its leader replicates writes to other data centers, called availability zones (AZs).',
         points: 'region:1',
         panes: { showsLoad: false, showsPd: false },
       },
@@ -195,7 +195,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'hot',
         on: triggerAtSeconds(1.8),
         caption:
-          'The dots are requests, and **the leader** counts them per second. A Region that stays this busy is hot, and is split in two.',
+          'The dots are requests, and **the leader** measures their rate. A Region that stays this busy is a hotspot, and is split in two.',
         points: 'peer:1@1',
         panes: { showsPd: false },
         button: 'Split the Region',
@@ -204,17 +204,17 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'halves',
         on: triggerAtSeconds(2.49),
         caption:
-          'Each half is a Region, with an election and a leader of its own. But no data has moved, and **store 1** leads both.',
+          'Each half is a Region that elects its own leader. But no data has moved, and both leaders are on **store 1**.',
         points: 'store:1',
         // Hide the leaders' load at this caption: it is averaged over the last second, most of which came before the split.
         panes: { showsLoad: false, showsPd: false },
-        button: 'Move a leader',
+        button: 'Transfer leader',
       },
       {
         id: 'spread',
         on: triggerAtSeconds(3.6),
         caption:
-          'The cluster’s manager, the Placement Driver (PD), has moved **one leader** to store 2. Now two stores share the load.',
+          'The cluster’s manager, the Placement Driver (PD), has transferred **one leader** to store 2. Now two stores share the load.',
         points: 'peer:1@2',
       },
     ],
@@ -227,15 +227,15 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'small',
         on: triggerAtSeconds(1.9),
         caption:
-          'Every Region costs messages: the arrows. To save them, PD can merge **Region 1** into its neighbour, if both are small.',
+          'Every Region sends its own messages, shown as arrows. To reduce them, PD can merge **Region 1** into its neighbor if both are small.',
         points: 'region:1',
-        button: 'Begin the merge',
+        button: 'Start the merge',
       },
       {
         id: 'frozen',
         on: triggerAtSeconds(2.054),
         caption:
-          'First, Region 1 **takes no more writes**. Its leader has told the followers, so all three copies stop with the same data.',
+          'First, Region 1 **stops accepting writes**. Its leader has notified the followers, so all three replicas stop with the same data.',
         points: 'peer:1@1',
         button: 'Finish the merge',
       },
@@ -243,14 +243,14 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         id: 'merged',
         on: triggerAtSeconds(2.4),
         caption:
-          'Milliseconds later, **Region 2** has taken over those keys on every store. Its leader now takes all writes.',
+          'Milliseconds later, **Region 2** has absorbed those keys on every store. Its leader now handles all writes.',
         points: 'peer:2@2',
       },
       {
         id: 'reshape',
         on: triggerAtSeconds(2.4),
         caption:
-          'Your turn: split **the Region**, merge the parts, or move their leaders. Can you give every store a Region to lead?',
+          'Your turn: split **the Region**, merge the parts, or transfer their leaders. Can you put a leader on every store?',
         points: 'stage:regions',
         ...REGION_EXERCISE,
       },

@@ -11,14 +11,14 @@ const LIGHT_LOAD = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 const AGENT_FEEDBACK = defineFeedback(
   {
     'no-majority':
-      'With **{down} of 5 stores** down, no write can reach a majority. Agents only pass copies on, so they cannot help.',
-    electing: 'Nobody relays: only a leader chooses agents, so **the running stores** must first elect one.',
+      'With **{down} of 5 stores** down, writes cannot reach a majority. Agents only relay copies, so they cannot help.',
+    electing: 'No store is relaying: the leader chooses the agents, so **the running stores** must first elect one.',
     direct:
-      'Nobody relays: no other zone has two running stores. So the leader, **store {leader}**, sends every copy itself.',
+      'No store is relaying: no other zone has two running stores. So the leader, **store {leader}**, sends every copy itself.',
     agent:
-      'Store {leader} leads, and **store {first}** relays. Whoever leads chooses an agent in each other zone that has two running stores.',
+      'Store {leader} is the leader, and **store {first}** is relaying. The leader chooses an agent in each remote zone with two running stores.',
     agents:
-      'Store {leader} leads, and has chosen **stores {first} and {second}** as agents: both other zones have two running stores.',
+      'The leader, store {leader}, has chosen **stores {first} and {second}** as agents: both other zones have two running stores.',
   },
   ({ stores, peers, regions: [region] }) => {
     const runningStores = stores.filter(({ health }) => health === 'up');
@@ -56,21 +56,21 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'leader',
         on: triggerAtSeconds(1.5),
         caption:
-          'TiKV keeps copies of its data on several servers, called stores. **The leader** takes each write, and sends it to all the others.',
+          'TiKV keeps copies of its data on several servers, called stores. **The leader** receives each write, and sends it to all the others.',
         points: 'role:leader',
       },
       {
         id: 'roles',
         on: triggerAtSeconds(1.7),
         caption:
-          'Under the Raft protocol, a write is safe once the leader and one of its two followers have it. **Learners** only keep a copy.',
+          'In the Raft protocol, a write commits once the leader and one of its two followers have it. **Learners** only keep a copy.',
         points: 'role:learner',
       },
       {
         id: 'zones',
         on: triggerAtSeconds(1.9),
         caption:
-          'The stores stand in three data centres, or zones. Traffic between zones is billed, and **each write enters each far zone twice**.',
+          'The stores are in three data centers, or availability zones (AZs). Cross-AZ traffic costs money, and **each write enters each remote zone twice**.',
         points: 'ribbons:paid',
         button: 'Relay within each zone',
       },
@@ -78,7 +78,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'agents',
         on: triggerAtSeconds(2.2),
         caption:
-          'Follower replication sends it only once. A follower, **the agent**, passes it on for free. This was proposed for TiKV, and never shipped.',
+          'Follower replication sends it only once. A follower, **the agent**, relays it for free. This was proposed for TiKV, but never shipped.',
         points: 'role:relay',
         panes: { ribbons: 'both' },
       },
@@ -102,9 +102,9 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'broadcast',
         on: triggerAtSeconds(1.8367),
         caption:
-          'A write becomes an entry in every store’s log. **One message** carries the entry, and says which entries each of the agent’s neighbours needs.',
+          'Each write becomes a log entry. **One message** carries the entry, and lists which entries each other store in the agent’s zone needs.',
         points: 'relay:card',
-        button: 'Pass it on',
+        button: 'Relay it',
       },
       {
         id: 'append',
@@ -124,7 +124,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'disk',
         on: triggerAtSeconds(4.153),
         caption:
-          'These old entries have left the agent’s memory. It **reads them from disk** in the background, so that new writes need not wait.',
+          'These old entries are no longer in the agent’s memory. It **reads them from disk** in the background, so new writes are not blocked.',
         points: 'relay:card',
       },
       {
@@ -159,13 +159,13 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       {
         id: 'relayed-again',
         on: triggerAtSeconds(7),
-        caption: 'Store 3 has caught up, and **relays again**. One paid copy serves its whole zone.',
+        caption: 'Store 3 has caught up, and **is relaying again**. One cross-AZ copy serves its whole zone.',
         points: 'ribbon:3-4',
       },
       {
         id: 'your-turn',
         on: triggerAtSeconds(7),
-        caption: 'Your turn: kill and restart any stores. Who relays when **the leader** is gone?',
+        caption: 'Your turn: kill and restart any stores. Who relays when **the leader** is down?',
         points: 'role:leader',
         answers: AGENT_FEEDBACK,
         switches: [1, 2, 3, 4, 5].map((store) => killRestartButton(`store ${store}`, `store-${store}`)),
@@ -188,7 +188,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'two-copies',
         on: triggerAtSeconds(2.24),
         caption:
-          'We break a rule: the agent also acknowledges for store 4. So the client is told OK, although **only two** logs have the write.',
+          'We disable a safety rule: the agent also acknowledges for store 4. The client gets an OK, although **only two** logs have the write.',
         points: 'entry:new',
         button: 'Cut their power',
       },
@@ -196,7 +196,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'new-leader',
         on: triggerAtSeconds(4.99),
         caption:
-          '**The only copies** are offline. The other three stores elect a leader, whose term of office begins without that write.',
+          '**The only copies** are unavailable. The other three stores elect a leader, which starts its term without that write.',
         points: 'entry:new',
         button: 'Read key a',
       },
@@ -204,7 +204,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'lost',
         on: triggerAtSeconds(5.1),
         caption:
-          '**An acknowledged write is lost.** With the rule, each store acknowledges for itself: the client gets no early OK, and tries again.',
+          '**An acknowledged write is lost.** With the rule, each store acknowledges only for itself, so the client does not get an OK, and retries.',
         points: 'run:receipt',
         pairOf: 'R-RELAY-OWN-ACK',
       },
@@ -218,13 +218,13 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         id: 'saving',
         on: triggerAtSeconds(2),
         caption:
-          'The same load runs without agents and with them. Two paid copies instead of four nearly halve **the bill**.',
+          'The same workload runs with and without agents. Sending two cross-AZ copies instead of four nearly halves **the traffic cost**.',
         points: 'relay:bill',
       },
       {
         id: 'price',
         on: triggerAtSeconds(2),
-        caption: 'The price is **one more hop**: the stores behind an agent get each write slightly later.',
+        caption: 'The trade-off is **one more hop**: the stores behind an agent get each write slightly later.',
         points: 'ribbons:relayed',
       },
     ],

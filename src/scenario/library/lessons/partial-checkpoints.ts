@@ -77,7 +77,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'barriers',
         on: triggerAtSeconds(2.99),
         caption:
-          'All views commit an epoch together, in one checkpoint. What if **“alike”**, which joins two others, turns slow?',
+          'All views commit an epoch together, in one checkpoint. What if **“alike”**, which joins two other views, slows down?',
         points: 'card:alike',
         button: 'Slow the join',
       },
@@ -105,7 +105,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'partial',
         on: triggerAtSeconds(5.3),
         caption:
-          'With partial checkpoints, each view commits by itself. Here the slow view **“levels”** groups the accounts by balance, and “total” adds up their money.',
+          'With partial checkpoints, each view commits independently. Here the slow view **“levels”** groups the accounts by balance, and “total” adds up their money.',
         points: 'card:levels',
         panes: { conceals: ['nodes', 'logs'] },
       },
@@ -113,7 +113,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'log',
         on: triggerAtSeconds(5.49),
         caption:
-          '**“Accounts”** stays fresh. The price is a log: it must keep each epoch’s changes until “levels” has read them.',
+          '**“Accounts”** stays fresh. The cost is a change log: it must retain each epoch’s changes until “levels” has read them.',
         points: 'card:accounts',
         button: 'Query “accounts”',
       },
@@ -121,7 +121,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'query',
         on: triggerAtSeconds(5.7),
         caption:
-          'A query of “accounts” alone reads **its newest epoch**. The balances add up to 1000, as they always must.',
+          'A query on “accounts” alone reads **its latest epoch**. The balances add up to 1000, as they always must.',
         points: 'epochs:read',
         button: 'Join both views',
       },
@@ -129,7 +129,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'join',
         on: triggerAtSeconds(7.7),
         caption:
-          'A join must read **an epoch that both views have**. The sum is right, but the data is older than in the previous answer.',
+          'A join must read **an epoch that both views have**. The sum is correct, but the data is older than in the previous result.',
         points: 'epochs:read',
       },
     ],
@@ -150,9 +150,9 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'tempting',
         on: triggerAtSeconds(7.69),
         caption:
-          '“Accounts” has **much newer epochs** than that query has read. Why not take the newest of each view?',
+          '“Accounts” has **much newer epochs** than the one that query read. Why not use the latest epoch of each view?',
         points: 'logged:accounts',
-        button: 'Join the newest epochs',
+        button: 'Join the latest epochs',
       },
       {
         id: 'mixed',
@@ -163,7 +163,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       {
         id: 'wrong',
         on: triggerAtSeconds(7.9),
-        caption: 'The sum is **108**, and should be 1000. The query has read a state that never existed.',
+        caption: 'The sum is **108**, but should be 1000. The query has read a state that never existed.',
         points: 'sql:answer',
       },
     ],
@@ -196,7 +196,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'contained',
         on: triggerAtSeconds(8.4),
         caption:
-          'With partial checkpoints, **“accounts” goes on**, and so does “rich”. Only the views that need node 2 stop.',
+          'With partial checkpoints, **“accounts” keeps running**, and so does “rich”. Only the views that depend on node 2 stop.',
         points: 'view:partial/accounts',
       },
     ],
@@ -209,7 +209,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'shipped',
         on: triggerAtSeconds(2.99),
         caption:
-          'Partial checkpoints stayed a proposal: RisingWave shipped one checkpoint per database. What would they gain when **the join “alike”** turns slow?',
+          'Partial checkpoints remained a proposal: RisingWave shipped one checkpoint per database. How would they help when **the join “alike”** slows down?',
         points: 'card:alike',
         button: 'Slow the join',
       },
@@ -225,7 +225,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         id: 'your-turn',
         on: triggerAtSeconds(16.5),
         caption:
-          'Your turn: slow any view, and release it again. Which ones can make **“rich”** stale, even with partial checkpoints?',
+          'Your turn: slow down any view, then restore it. Which ones can make **“rich”** stale, even with partial checkpoints?',
         points: 'view:partial/rich',
         switches: ['accounts', 'levels', 'rich', 'alike'].map(slowSwitch),
         answers: STALENESS_FEEDBACK,

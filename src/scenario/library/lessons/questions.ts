@@ -28,37 +28,37 @@ export const QUIZ_QUESTIONS = {
     options: {
       disk: [
         'It waits for the leader’s disk',
-        'The leader gives the answer, but its disk is just one of three. Any two make a write safe.',
+        'The leader sends the response, but its disk is just one of three. Any two are enough to commit a write.',
       ],
       election: [
         'It waits for another leader',
-        'A dead leader is replaced. This one still talks to its followers, so nobody calls an election.',
+        'Only a failed leader is replaced. This one is still sending heartbeats, so there is no election.',
       ],
-      answered: ['It is answered as usual', 'Both followers have it on disk, and that is enough.'],
+      answered: ['It succeeds as usual', 'Both followers have it on disk, and that is enough.'],
     },
   },
   leader: {
     path: 'basics',
     before: 'timer',
-    asks: '**The leader**, store 1, is about to die. How long will the client’s next write wait?',
+    asks: '**The leader**, store 1, is about to crash. How long will the client’s next write wait?',
     points: 'write:leader',
     right: 'timeout',
     options: {
       trip: [
         'One round trip',
-        'Choosing a new leader is almost that quick. But a follower’s timer must run out first.',
+        'The election itself is almost that quick. But a follower’s election timer must expire first.',
       ],
       heartbeat: [
         'One heartbeat',
-        'A heartbeat does go missing, but it might only be late. Followers wait for five or more.',
+        'One missing heartbeat might just be late. Followers wait for five or more.',
       ],
       timeout: [
         'About a second',
-        'The write that waits here will be answered after 1.1 s. Most of that is the timer.',
+        'The waiting write will complete after 1.1 s. Most of that is the election timeout.',
       ],
       back: [
         'Until store 1 is back',
-        'A single server would have to come back. Here two copies are left, and they elect a leader.',
+        'That is true of a single server. Here two replicas are left, and they elect a leader.',
       ],
     },
   },
@@ -69,36 +69,36 @@ export const QUIZ_QUESTIONS = {
     points: 'store:1',
     right: 'all',
     options: {
-      all: ['All of it', 'Only a leader serves requests, and a split moves no leader.'],
-      half: ['Half', 'There are two Regions now. But a split moves nothing, so the same store leads both.'],
+      all: ['All of it', 'Only leaders serve requests, and a split does not move them.'],
+      half: ['Half', 'There are two Regions now. But a split does not move anything, so both leaders are on the same store.'],
       third: [
         'A third',
-        'Three stores hold the data, but only a leader serves requests, and a split moves no leader.',
+        'Three stores have the data, but only leaders serve requests, and a split does not move them.',
       ],
     },
   },
   clock: {
     path: 'rawkv-cdc',
     before: 'jump',
-    asks: 'Store 2 is about to lead, but **its clock** is still cut off from PD. What will it stamp on v2?',
+    asks: 'Store 2 is about to become leader, but **its clock** still cannot sync with PD. What timestamp will v2 get?',
     points: 'clock:store-2',
     right: 'above',
     options: {
       own: [
         'The time on its clock',
-        'It does use its own clock, but v2 would then hide behind v1. So it first moves that clock past v1.',
+        'It does use its own clock, but v2 would then look older than v1. So it first advances that clock past v1.',
       ],
       above: [
         'Just above v1',
-        'A timestamp need not be the true time. It must only exceed every earlier one of its Region.',
+        'A timestamp does not have to be the true time. It only has to exceed all earlier ones in its Region.',
       ],
       now: [
         'The true time',
-        'That would be in order too. But only PD knows the true time, and store 2 cannot reach it.',
+        'That would also keep the order. But only PD knows the true time, and store 2 cannot reach it.',
       ],
       refused: [
-        'Nothing, without PD',
-        'A store that fetches timestamps from PD would stop. With an HLC it counts on by itself.',
+        'None, without PD',
+        'A store that fetches timestamps from PD would stop. With an HLC, it generates them locally.',
       ],
     },
   },
@@ -110,37 +110,37 @@ export const QUIZ_QUESTIONS = {
     right: 'held',
     options: {
       copied: [
-        'It is copied as usual',
-        'Region 1 is healthy. But the copy goes in timestamp order, and Region 2 may still bring an older write.',
+        'It is replicated as usual',
+        'Region 1 is healthy. But changes are replicated in timestamp order, and Region 2 may still send an older write.',
       ],
       held: [
-        'It is held back from the copy',
-        'Region 1 still answers its writes, but the copy cannot pass the lowest resolved ts.',
+        'Its replication is delayed',
+        'Region 1 still accepts writes, but replication cannot pass the lowest resolved ts.',
       ],
       unanswered: [
-        'It is not answered',
-        'Something does wait, but not the client. Each Region commits by itself; only the copy needs all.',
+        'It does not complete',
+        'The client does not wait. Each Region commits independently; only replication depends on all of them.',
       ],
     },
   },
   capture: {
     path: 'ticdc',
     before: 'reassigned',
-    asks: 'Capture B died in the middle of its work. Where will the others resume **its tables**?',
+    asks: 'Capture B crashed while replicating. Where will the other captures resume **its tables**?',
     points: 'spans:orphan',
     right: 'checkpoint',
     options: {
       checkpoint: [
         'At the checkpoint',
-        'It is the only progress that was saved. Whatever else B knew died with it.',
+        'It is the only progress that was saved. The rest of B’s state was lost in the crash.',
       ],
       arrived: [
         'After the last row that arrived',
-        'That would save work, but nobody has recorded which rows arrived. Only the checkpoint is saved.',
+        'That would save work, but there is no record of which rows arrived. Only the checkpoint is saved.',
       ],
       received: [
         'After the last row that B received',
-        'B had got that far, but only in its memory. Any row that it had not sent would be lost.',
+        'B received those rows, but only into memory. Any row that it had not sent would be lost.',
       ],
     },
   },
@@ -153,15 +153,15 @@ export const QUIZ_QUESTIONS = {
     options: {
       atomic: [
         'No: they are atomic',
-        'Each one is. But the next capture repeats old transfers, and puts old balances beside newer ones.',
+        'Each one is. But the next capture replays old transfers, which mixes old balances with newer ones.',
       ],
       replay: [
         'No: a replay changes nothing',
-        'That holds once the replay is over. Until then, it writes old balances over newer ones.',
+        'That is true once the replay finishes. Until then, it overwrites newer balances with old ones.',
       ],
       forever: [
-        'Yes, for good',
-        'Old balances do overwrite newer ones. But the replay goes on, and writes the newer ones again.',
+        'Yes, permanently',
+        'Old balances do overwrite newer ones. But the replay continues, and writes the newer ones again.',
       ],
       passing: ['Yes, for a while', 'Until the replay is over, a reader can see a state that never existed.'],
     },
@@ -169,13 +169,13 @@ export const QUIZ_QUESTIONS = {
   disaster: {
     path: 'undo',
     before: 'torn',
-    asks: '**Capture B** is about to be cut off. If upstream is lost soon after, what does downstream hold?',
+    asks: '**Capture B** is about to be isolated. If the upstream is lost soon after, what will the downstream contain?',
     points: 'process:capture-b',
     right: 'wrong',
     options: {
       same: [
         'Everything',
-        'Every transfer was safe on two disks, but both were in the upstream cluster. The copy follows later.',
+        'Every transfer was on two disks, but both were in the upstream cluster. Replication is asynchronous.',
       ],
       older: [
         'An older state, with the right sum',
@@ -195,8 +195,8 @@ export const QUIZ_QUESTIONS = {
     right: 'log',
     options: {
       stale: [
-        'It will turn stale too',
-        'It would if all views committed together. Here it goes on without “levels”.',
+        'It becomes stale too',
+        'It would if all views committed together. Here it continues without waiting for “levels”.',
       ],
       log: [
         'It keeps a growing log',
@@ -204,21 +204,21 @@ export const QUIZ_QUESTIONS = {
       ],
       nothing: [
         'Nothing',
-        'It stays fresh, but “levels” still needs every change. Somebody must keep what it has not read.',
+        'It stays fresh, but “levels” still needs every change, so the unread ones must be retained.',
       ],
     },
   },
   zones: {
     path: 'follower-replication',
     before: 'price',
-    asks: '**An agent** in each far zone saves copies, but adds a hop. How much longer does the client wait for a write?',
+    asks: '**An agent** in each remote zone saves traffic, but adds a hop. How much longer does the client wait for a write?',
     points: 'role:relay',
     right: 'none',
     options: {
-      none: ['Not at all', 'Only learners stand behind an agent here, and no write waits for a learner.'],
+      none: ['Not at all', 'Agents only relay to learners here, and writes never wait for a learner.'],
       hop: [
-        'By that hop',
-        'The learners do get it a hop later. But they have no vote, so no write waits for them.',
+        'One hop longer',
+        'The learners do get it a hop later. But they do not vote, so writes never wait for them.',
       ],
       twice: [
         'Twice as long',

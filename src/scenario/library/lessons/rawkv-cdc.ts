@@ -15,15 +15,15 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'stores',
         on: triggerAtSeconds(0.45),
         caption:
-          'TiKV keeps keys on servers called **stores**. Their clocks stamp raw, non-transactional writes, so that change data capture (CDC) can copy them in order.',
+          'TiKV keeps keys on servers called **stores**. Their clocks timestamp raw (non-transactional) writes, so change data capture (CDC) can replicate them in order.',
         points: 'clocks:stores',
-        button: 'Cut off store 2',
+        button: 'Disconnect store 2',
       },
       {
         id: 'clocks',
         on: triggerAtSeconds(2.99),
         caption:
-          'Each is a hybrid logical clock (HLC): milliseconds from the time service, PD, plus a counter. Cut off, **store 2’s clock** stands still.',
+          'Each is a hybrid logical clock (HLC): milliseconds from the time service, PD, plus a counter. Without PD, **store 2’s clock** stops.',
         points: 'clock:store-2',
         button: 'Write v1',
       },
@@ -31,9 +31,9 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'first-write',
         on: triggerAtSeconds(3.04),
         caption:
-          'One store, the leader, takes all writes of key a. That is store 1, and it has stamped **v1** with its own clock.',
+          'One store, the leader, handles all writes to key a. That is store 1, which has timestamped **v1** with its own clock.',
         points: 'version:v1',
-        button: 'Move the leader',
+        button: 'Transfer leader',
       },
       {
         id: 'new-leader',
@@ -46,7 +46,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'second-write',
         on: triggerAtSeconds(3.49),
         caption:
-          'A read returns the version with the largest timestamp. But **the newer write** was stamped by store 2’s stopped clock.',
+          'A read returns the version with the largest timestamp. But **the newer write** got its timestamp from store 2’s stopped clock.',
         points: 'version:v2',
         button: 'Read key a',
       },
@@ -76,7 +76,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'max-ts',
         on: triggerAtSeconds(3.09),
         caption:
-          'The leader copies each write into every store’s log. So store 2 also knows the Region’s largest timestamp: its **max ts**.',
+          'The leader replicates each write to every store’s log. So store 2 also knows the Region’s largest timestamp: its **max ts**.',
         points: 'clocks:max-ts',
         button: 'Split the Region',
       },
@@ -84,7 +84,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'split-entry',
         on: triggerAtSeconds(3.3),
         caption:
-          'The Raft protocol keeps the followers’ logs equal to the leader’s. The split is **one entry**, so every store sees v1 before it.',
+          'The Raft protocol keeps the followers’ logs identical to the leader’s. The split is **one log entry**, so every store sees v1 first.',
         points: 'entry:split',
         panes: { showsLog: true, conceals: ['terms'] },
       },
@@ -93,19 +93,19 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(3.69),
         caption: 'Key a is now in the new Region 3, which **inherits the max ts** of Region 1.',
         points: 'clocks:max-ts',
-        button: 'Move the leader',
+        button: 'Transfer leader',
       },
       {
         id: 'jump',
         on: triggerAtSeconds(3.74),
-        caption: 'Store 2 takes over, and **its clock jumps** past the max ts. It need not ask PD.',
+        caption: 'Store 2 becomes leader, and **its clock jumps** past the max ts without contacting PD.',
         points: 'clock:store-2',
         button: 'Write v2, and read',
       },
       {
         id: 'ordered',
         on: triggerAtSeconds(4.4),
-        caption: 'This time v2 is stamped after v1, so **the read returns v2**.',
+        caption: 'This time v2 has a later timestamp than v1, so **the read returns v2**.',
         points: 'clocks:read',
       },
     ],
@@ -121,7 +121,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'two-regions',
         on: triggerAtSeconds(3.04),
         caption:
-          'Store 1 leads Region 1, and has stamped v1. Store 2, whose clock runs late, leads the neighbour, **Region 2**.',
+          'Store 1, Region 1’s leader, has timestamped v1. Store 2, whose clock is behind, is the leader of the adjacent **Region 2**.',
         points: 'region:2',
         button: 'Merge the Regions',
       },
@@ -129,7 +129,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'merge-entry',
         on: triggerAtSeconds(3.154),
         caption:
-          'A merge begins with **one entry** in the log of Region 1. No write may follow it, so its max ts is final.',
+          'A merge starts with **one entry** in Region 1’s log. No write can follow it, so the Region’s max ts is final.',
         points: 'entry:prepare-merge',
         panes: { showsLog: true, conceals: ['terms'] },
       },
@@ -137,14 +137,14 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'merged',
         on: triggerAtSeconds(3.44),
         caption:
-          'They are **one Region** now, led by store 2. It should inherit the max ts, but we break that rule.',
+          'They are **one Region** now, with its leader on store 2. It should inherit the max ts, but we have disabled that rule.',
         points: 'region:2',
         button: 'Write v2',
       },
       {
         id: 'inverted',
         on: triggerAtSeconds(3.49),
-        caption: 'Store 2’s clock has not jumped, so **v2** is stamped before v1 again.',
+        caption: 'Store 2’s clock has not jumped, so **v2** again gets an earlier timestamp than v1.',
         points: 'version:v2',
         button: 'Read key a',
       },
@@ -161,7 +161,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'your-turn',
         on: triggerAtSeconds(9.6),
         caption:
-          'Your turn: only the merge rule is broken, and a cut stops **store 2’s clock**. Can you make a write’s timestamp go back?',
+          'Your turn: only the merge rule is disabled, and disconnecting stops **store 2’s clock**. Can you make a write’s timestamp move backward?',
         points: 'clock:store-2',
         switches: TIMESTAMP_BUTTONS,
         answers: TIMESTAMP_FEEDBACK,
@@ -176,27 +176,27 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'test',
         on: triggerAtSeconds(1.1),
         caption:
-          'As shipped, a new leader simply asks PD for fresh timestamps. The test writes v, then v + 1, while **leaders keep moving**.',
+          'In released TiKV, a new leader simply fetches new timestamps from PD. The test writes v, then v + 1, while **leaders keep moving**.',
         points: 'list:regions',
       },
       {
         id: 'capture',
         on: triggerAtSeconds(1.6),
         caption:
-          'Each square is a key. A process called **a capture** copies them from this cluster, upstream, to another, downstream. It is still catching up.',
+          'Each square is a key. A process called **a capture** replicates them from this cluster (upstream) to another (downstream). It is still catching up.',
         points: 'copies:capture',
       },
       {
         id: 'passed',
         on: { kind: 'run.drained', nth: 1 },
-        caption: '**96 of 96** keys hold v + 1. So no second write got an earlier timestamp than the first.',
+        caption: '**96 of 96** keys have the value v + 1, so no second write got an earlier timestamp than the first.',
         points: 'copies:upstream-figure',
       },
       {
         id: 'shipped',
         on: { kind: 'run.drained', nth: 1 },
         caption:
-          '**The copy is equal** too, because the capture sent each key’s writes in the order of their timestamps.',
+          '**The downstream matches** too, because the capture sent each key’s writes in timestamp order.',
         points: 'copies:downstream-figure',
       },
     ],
@@ -209,20 +209,20 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         id: 'tide',
         on: triggerAtSeconds(1.6),
         caption:
-          'Dots are writes. The surface is the **resolved ts**: no older write can still come. Copying follows it, and has reached the checkpoint.',
+          'Dots are writes. The water level is the **resolved ts**: no older write can still arrive. Replication trails it, and has reached the checkpoint.',
         points: 'tide:resolved-ts',
       },
       {
         id: 'cost',
         on: triggerAtSeconds(1.6),
-        caption: 'The price is more traffic between zones, and **a lag**: the copy is about a second behind.',
+        caption: 'The cost is more traffic between zones, and **replication lag**: the downstream is about a second behind.',
         points: 'stage:lag',
       },
       {
         id: 'overhead',
         on: triggerAtSeconds(1.6),
         caption:
-          'The design allowed ten percent slower writes. But **the dots**, writes with CDC, still centre on the lower line, the median without it.',
+          'The design allowed ten percent slower writes. But **the dots**, writes with CDC, still center on the lower line: the median without CDC.',
         points: 'stage:chart',
         button: 'Run the load',
       },

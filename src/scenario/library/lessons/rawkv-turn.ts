@@ -62,7 +62,7 @@ export const TIMESTAMP_BUTTONS: readonly ExerciseButton[] = [
     label: 'Write',
     does: (_, past) => [{ do: 'put', key: KEY, value: `v${writesIn(past) + 1}` }],
   },
-  operator('Move leader', ({ id, leader }) => ({
+  operator('Transfer leader', ({ id, leader }) => ({
     do: 'transferLeader',
     region: id,
     store: leader === 2 ? 1 : 2,
@@ -74,7 +74,7 @@ export const TIMESTAMP_BUTTONS: readonly ExerciseButton[] = [
     key: regions.length === 1 ? 'm' : 'g',
   })),
   operator('Merge', ({ id }) => ({ do: 'mergeRegion', region: id })),
-  { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT_LINK_ACTION], off: [HEAL] },
+  { label: 'Disconnect store 2', offLabel: 'Reconnect store 2', on: [CUT_LINK_ACTION], off: [HEAL] },
 ];
 
 /**
@@ -93,18 +93,18 @@ function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => 
 
 export const TIMESTAMP_FEEDBACK = defineFeedback(
   {
-    back: 'You did it: **{last}** is stamped {gap} before {top}. A merge dropped the max ts, so the leader’s clock did not jump.',
+    back: 'You did it: **{last}** is timestamped {gap} before {top}. A merge dropped the max ts, so the leader’s clock did not jump.',
     behind:
-      'A merge dropped the max ts. Store 2 leads key a, but **its clock** is {gap} behind {top}. Now write.',
+      'A merge dropped the max ts. Store 2 is the leader for key a, but **its clock** is {gap} behind {top}. Now write.',
     ordered:
-      'Not yet: **{last}** is stamped after every earlier write, because the leader’s clock was ahead of them.',
+      'Not yet: **{last}** has a later timestamp than every earlier write, because the leader’s clock was ahead of them.',
     jumped:
-      'Not yet: store 2 took over, but **its clock jumped** past the max ts. It gets no orders from PD until you reconnect it.',
+      'Not yet: store 2 became leader, but **its clock jumped** past the max ts. PD cannot schedule it until you reconnect it.',
     ahead:
-      'Not yet: **store 2’s clock** has stopped, but it is not behind {top}. Reconnect it, so that PD can move the leader away.',
+      'Not yet: **store 2’s clock** has stopped, but it is not behind {top}. Reconnect it, so that PD can transfer the leader away.',
     running:
-      'Store {store} leads key a. Store 2 hears PD again, so **its clock** runs. Stop it while store 1 leads, and write.',
-    led: 'Not yet: key a is in **Region {region}**, led by store 1, whose clock runs. Can a merge hand it to store 2?',
+      'Store {store} is key a’s leader. Store 2 reaches PD again, so **its clock** runs. Disconnect it while store 1 is leader, then write.',
+    led: 'Not yet: key a is in **Region {region}**, whose leader, store 1, has a running clock. Can a merge move it to store 2?',
   },
   (frame, past, records) => {
     const versions = records.flatMap(({ at, event }) =>

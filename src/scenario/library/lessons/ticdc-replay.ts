@@ -25,7 +25,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
       id: 'tiles',
       on: triggerAtSeconds(2.2),
       caption:
-        'This changefeed copies a bank’s database to MySQL. **Each tile** is a transaction that has arrived there, with one or more whole transfers.',
+        'This changefeed replicates a bank’s database to MySQL. **Each tile** is a transaction committed there, containing one or more complete transfers.',
       points: 'sink:tapes',
     },
     {
@@ -40,7 +40,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
       id: 'queued',
       on: triggerAtSeconds(4.39),
       caption:
-        'MySQL’s disk has become slow. Rows queue up in **capture A**, and the copy falls further behind.',
+        'MySQL’s disk has become slow. Rows queue up in **capture A**, and the downstream falls further behind.',
       points: 'process:capture-a',
       button: 'Kill capture A',
     },

@@ -9,16 +9,16 @@ const LAG_S = 2;
 export const CAPTURE_FEEDBACK = defineFeedback(
   {
     'all-down':
-      'No capture runs, so **the target** falls behind. Nothing is lost: TiKV keeps the changes, and etcd the checkpoint. Now restart one.',
+      'No capture is running, so **the downstream** falls behind. Nothing is lost: TiKV keeps the changes, and etcd the checkpoint. Now restart one.',
     'no-owner':
-      'Not yet: **the target** waits for a new owner. None is elected until a dead capture’s lease has expired.',
+      'Not yet: **the downstream** is waiting for a new owner. One can only be elected after the crashed capture’s lease expires.',
     orphans:
-      'Not yet: **some tables** belong to a capture that died. The owner reassigns them once its lease has expired.',
-    resuming: 'The owner, **capture {owner}**, resumes the waiting tables from their checkpoint.',
+      'Not yet: **some tables** belong to a capture that crashed. The owner reassigns them once its lease has expired.',
+    resuming: 'The owner, **capture {owner}**, is resuming the stalled tables from their checkpoint.',
     following:
-      'The owner, capture {owner}, gives the tables to whichever captures run, so **the target** is under {lag} s behind. What if none runs?',
+      'The owner, capture {owner}, assigns the tables to running captures, so **the downstream** is under {lag} s behind. What if none is running?',
     recovered:
-      'Yes: all three were down, yet **the target** is under {lag} s behind again. A new owner resumed from the checkpoint in etcd.',
+      'Yes: all three were down, yet **the downstream** is under {lag} s behind again. A new owner resumed from the checkpoint in etcd.',
   },
   ({ captures, changefeeds: [changefeed], etcd }, past) => {
     const points = 'spans:lags';

@@ -20,14 +20,14 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'resolved-ts',
         on: triggerAtSeconds(3),
         caption:
-          'Each Region reports its own writes. The water’s surface is a timestamp, its **resolved ts**: every older write has been reported.',
+          'Each Region reports its own writes. The water level is a timestamp, its **resolved ts**: every older write has been reported.',
         points: 'tide:resolved-ts',
       },
       {
         id: 'checkpoint',
         on: triggerAtSeconds(3.2),
         caption:
-          'A TiCDC process, the capture, forwards only writes under water. Everything below the **checkpoint** has reached the destination, downstream.',
+          'A TiCDC process, the capture, only forwards writes below that level. Everything below the **checkpoint** has reached the destination, called the downstream.',
         points: 'tide:checkpoint',
         button: 'Split Region 3',
         panes: { hides: ['cluster', 'chart'] },
@@ -44,7 +44,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'scan',
         on: triggerAtSeconds(3.359),
         caption:
-          'The capture subscribes to both halves. One still waits for **its scan**, which fetches the writes missed in between, so none is lost.',
+          'The capture subscribes to both halves. One is still waiting for **its incremental scan**, which fetches the writes missed in between.',
         points: 'subscription:scanning',
         button: 'Stall Region 2',
         panes: { hides: ['cluster', 'chart'] },
@@ -53,7 +53,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'stuck',
         on: triggerAtSeconds(7),
         caption:
-          'Region 2’s server, store 2, stops applying its writes, so **its resolved ts** stands still. The others move on, but the checkpoint must wait.',
+          'Region 2’s server, store 2, stops applying its writes, so **its resolved ts** stalls. The others advance, but the checkpoint must wait.',
         points: 'tide:2',
       },
     ],
@@ -66,21 +66,21 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'transfer',
         on: triggerAtSeconds(1.93),
         caption:
-          'Why wait? A bank transfer changes **two rows, ids 0 and 8**. They lie in different Regions, and reach the capture separately.',
+          'Why wait? A bank transfer changes **two rows, IDs 0 and 8**. They are in different Regions, and reach the capture separately.',
         points: 'sorter:transfer',
       },
       {
         id: 'sorter',
         on: triggerAtSeconds(1.93),
         caption:
-          'There the **sorter** lines them up by commit time. They wait until the lowest resolved ts, called the watermark, has passed them.',
+          'There, the **sorter** orders them by commit time. They wait until the lowest resolved ts, called the watermark, has passed them.',
         points: 'sorter:name',
       },
       {
         id: 'watermark',
         on: triggerAtSeconds(2.14),
         caption:
-          'The watermark has passed our transfer, so it left whole, decoded into **SQL for ids 0 and 8**. Two newer transfers now wait.',
+          'The watermark has passed our transfer, so both rows were sent together, as **SQL for IDs 0 and 8**. Two newer transfers are waiting.',
         points: 'sorter:sent',
         button: 'Slow Region 2',
       },
@@ -88,7 +88,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'halves',
         on: triggerAtSeconds(5.35),
         caption:
-          'Region 2, on store 2, is late and holds the watermark down. It must: three transfers still lack **their other half**.',
+          'Region 2, on store 2, is delayed and blocks the watermark. That is necessary: three transfers are still missing **their other half**.',
         points: 'sorter:coming',
       },
     ],
@@ -102,7 +102,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'no-gate',
         on: triggerAtSeconds(2.14),
         caption:
-          'Once more, two transfers are above **the watermark**. What if the sorter does not wait for it, and Region 2 is late again?',
+          'Again, two transfers are above **the watermark**. What if the sorter does not wait for it, and Region 2 is delayed again?',
         points: 'sorter:watermark',
         button: 'Ignore the watermark',
       },
@@ -117,7 +117,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'wrong-sum',
         on: triggerAtSeconds(5.35),
         caption:
-          'A transfer never changes the total of 1000. But the copy adds up to **994**: a state that never existed.',
+          'A transfer never changes the total of 1000. But the downstream adds up to **994**: a state that never existed.',
         points: 'sorter:sum',
         panes: { conceals: ['timestamps'] },
       },
@@ -132,7 +132,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'sinks',
         on: triggerAtSeconds(3.9),
         caption:
-          'A destination is called a sink. TiCDC writes to **three kinds**: messages for Kafka, files for S3, and SQL transactions for MySQL.',
+          'A sink writes changes to the downstream. TiCDC has **three kinds**: messages for Kafka, files for S3, and SQL transactions for MySQL.',
         points: 'sink:names',
       },
       {
@@ -147,7 +147,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'isolated',
         on: triggerAtSeconds(7.9),
         caption:
-          'MySQL is down, and **its lag grows**. The other two changefeeds have their own checkpoints, and go on.',
+          'MySQL is down, and **its lag is growing**. The other two changefeeds have their own checkpoints, and keep running.',
         points: 'lag:mysql-1',
       },
     ],
@@ -160,7 +160,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'owner',
         on: triggerAtSeconds(1.9),
         caption:
-          'Six tables are copied to a target. One capture is elected **the owner**, and decides who copies which. So far it is alone.',
+          'Six tables are replicated downstream. One capture is elected **the owner**, and assigns tables to captures. So far, it is the only one.',
         points: 'process:capture-a',
         button: 'Add capture B',
       },
@@ -168,7 +168,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'move',
         on: triggerAtSeconds(4.3),
         caption:
-          'A table moves in two phases. Capture B first **prepares** while capture A still writes, and then takes over. The target hardly waits.',
+          'A table moves in two phases. Capture B first **prepares** while capture A is still writing, and then takes over. Replication barely pauses.',
         points: 'spans:prepares',
         button: 'Add capture C',
       },
@@ -176,7 +176,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'lease',
         on: triggerAtSeconds(7.9),
         caption:
-          'Three captures now share the tables, and the target is no further behind. What if **capture B** dies?',
+          'Three captures now share the tables, and the lag has not increased. What if **capture B** crashes?',
         points: 'process:capture-b',
         button: 'Kill capture B',
       },
@@ -184,7 +184,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'orphans',
         on: triggerAtSeconds(9.5),
         caption:
-          'Each live capture keeps renewing a lease in etcd, a coordination service. Capture B is dead, so **its tables** wait until that lease expires.',
+          'Each running capture keeps renewing a lease in etcd, a coordination service. Capture B is down, so **its tables** stall until its lease expires.',
         points: 'spans:orphan',
         button: 'Let the lease expire',
       },
@@ -200,14 +200,14 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         id: 'elected',
         on: triggerAtSeconds(18.5),
         caption:
-          'The owner died too. Once its lease had expired, **capture C** won the election in etcd, and took over every table.',
+          'The owner crashed too. Once its lease had expired, **capture C** won the election in etcd, and took over every table.',
         points: 'process:capture-c',
       },
       {
         id: 'your-turn',
         on: triggerAtSeconds(18.5),
         caption:
-          'Your turn: kill and restart the captures. Does **the target** catch up, even after all three were down?',
+          'Your turn: kill and restart the captures. Does **the downstream** catch up, even after all three were down?',
         points: 'spans:target',
         answers: CAPTURE_FEEDBACK,
         switches: ['A', 'B', 'C'].map((name) =>

@@ -21,13 +21,13 @@ const SYNCPOINT_EVERY_S = 2;
 
 const LOSS_FEEDBACK = defineFeedback(
   {
-    lost: 'Upstream is lost at {at} s. Undo will take back **everything since the last syncpoint**.',
+    lost: 'The upstream is lost at {at} s. Undo will roll back **everything since the last syncpoint**.',
     undone:
       'The disaster at {at} s cost **{lost} transfers**: all since the syncpoint at {since} s. Does a later one cost more?',
     unrecorded:
-      'The disaster at {at} s cost **{lost} transfers**, all since {since} s: the syncpoint of {next} s was not yet recorded downstream.',
+      'The disaster at {at} s cost **{lost} transfers**, all since {since} s: the syncpoint at {next} s was not yet recorded downstream.',
     renewed:
-      'No: the disaster at {at} s cost only **{lost} transfers**. The syncpoint of {since} s was recorded by then, so undo stopped there.',
+      'No: the disaster at {at} s cost only **{lost} transfers**. The syncpoint at {since} s was recorded by then, so undo stopped there.',
   },
   ({ recovery }) => {
     if (recovery === null) return null;
@@ -54,22 +54,22 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'standby',
         on: triggerAtSeconds(4.6),
         caption:
-          'A bank copies its database, upstream, to a standby, downstream. Money only moves between these ten accounts, so **the sum** must stay 1000.',
+          'A bank replicates its database (upstream) to a standby (downstream). Money only moves between these ten accounts, so **the sum** must stay 1000.',
         points: 'accounts:sum',
       },
       {
         id: 'captures',
         on: triggerAtSeconds(5.1),
         caption:
-          'Two processes, called captures, do the copying. **Capture B** has accounts 0 to 4, and capture A does not wait for it.',
+          'Two processes, called captures, replicate the changes. **Capture B** handles accounts 0 to 4, and capture A does not wait for it.',
         points: 'process:capture-b',
-        button: 'Cut off capture B',
+        button: 'Isolate capture B',
       },
       {
         id: 'torn',
         on: triggerAtSeconds(5.89),
         caption:
-          'Capture B is cut off, so transfers arrive in halves, and **the sum is wrong**. It would heal once B caught up.',
+          'Capture B is isolated, so some transfers only partially arrive, and **the sum is wrong**. It would be correct once B caught up.',
         points: 'accounts:sum',
         button: 'Lose upstream',
       },
@@ -77,7 +77,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'lost',
         on: triggerAtSeconds(7.2),
         caption:
-          'But a disaster destroys upstream and its captures. The copy is left with **969**, and cannot tell which transfers are incomplete.',
+          'But a disaster destroys the upstream and its captures. The downstream is left with **969**, and cannot tell which transfers are incomplete.',
         points: 'accounts:sum',
       },
     ],
@@ -90,7 +90,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'threads',
         on: triggerAtSeconds(1.99),
         caption:
-          'Each pair of boxes is a transfer upstream. Its rows may reach **different commits downstream**, so even a healthy copy is briefly wrong.',
+          'Each pair of boxes is an upstream transfer. Its rows may land in **different commits downstream**, so even a healthy standby is briefly inconsistent.',
         points: 'histories:commits',
         panes: { conceals: ['timestamps'] },
       },
@@ -98,7 +98,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'due',
         on: triggerAtSeconds(2.55),
         caption:
-          'The cure is a regular syncpoint. Changes after **this line** are held back until all earlier ones have arrived.',
+          'The solution is a periodic syncpoint. Changes after **this line** wait until all earlier ones have been replicated.',
         points: 'histories:due',
         button: 'Write the syncpoint',
         panes: { conceals: ['timestamps'] },
@@ -107,15 +107,15 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'pair',
         on: { kind: 'syncpoint.written', nth: 1 },
         caption:
-          'At the line, both databases hold the same data. Each has its own timestamp oracle (TSO), so the TSO map pairs **their timestamps**.',
+          'At the line, both databases have the same data. Each has its own timestamp oracle (TSO), so the TSO map pairs **their timestamps**.',
         points: 'histories:syncpoint',
-        button: 'Cut off capture B',
+        button: 'Isolate capture B',
       },
       {
         id: 'safe',
         on: triggerAtSeconds(5.75),
         caption:
-          'One syncpoint later, transfers arrive in halves again. But no curve crosses the line, so there is **a right state** to go back to.',
+          'One syncpoint later, transfers are incomplete again. But no curve crosses the line, so there is **a consistent state** to return to.',
         points: 'histories:safe',
       },
     ],
@@ -129,7 +129,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'disaster',
         on: triggerAtSeconds(6.99),
         caption:
-          'Upstream is lost, and the sum is **967**. Undo will take downstream back to the syncpoint, using only downstream’s own history.',
+          'The upstream is lost, and the sum is **967**. Undo will roll the downstream back to the syncpoint, using only its own history.',
         points: 'histories:now',
         button: 'Read the changes',
       },
@@ -145,7 +145,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'one',
         on: triggerAtSeconds(7.207),
         caption:
-          'The newest commit is undone first. The sum is back at **985**, as it was before that commit.',
+          'The latest commit is undone first. The sum is back at **985**, as it was before that commit.',
         points: 'histories:now',
         button: 'Undo this commit',
       },
@@ -168,7 +168,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'undone',
         on: { kind: 'recovery.ended', nth: 1 },
         caption:
-          'The sum is **1000** again. The price is every transfer after the syncpoint, even those that had arrived whole.',
+          'The sum is **1000** again. The cost is losing every transfer after the syncpoint, even those that were fully replicated.',
         points: 'histories:safe',
       },
     ],
@@ -181,7 +181,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'owner',
         on: triggerAtSeconds(3.14),
         caption:
-          'One capture, **the owner**, records the syncpoints. It has let later changes pass, but its saved progress is still at this syncpoint.',
+          'One capture, **the owner**, records the syncpoints. It has released later changes, but its saved progress is still at this syncpoint.',
         points: 'process:capture-b',
         button: 'Kill the owner',
       },
@@ -197,14 +197,14 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'crossed',
         on: { kind: 'syncpoint.written', nth: 2 },
         caption:
-          'We let it record the syncpoint anew. Now **later rows cross the solid line**, and undo would keep them.',
+          'We let it overwrite the syncpoint. Now **later rows cross the solid line**, and undo would keep them.',
         points: 'histories:crossing',
       },
       {
         id: 'kept',
         on: { kind: 'syncpoint.written', nth: 2 },
         caption:
-          'Both copies now hold 1036. Undo returns to the solid line: to 1000 if the syncpoint was kept, to **1036** if overwritten.',
+          'Both downstreams now total 1036. Undo returns to the solid line: to 1000 if the syncpoint was kept, to **1036** if overwritten.',
         points: 'histories:safe',
         pairOf: 'R-SYNCPOINT-KEEP',
         panes: { conceals: ['timestamps'] },
@@ -226,14 +226,14 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         id: 'redo',
         on: triggerAtSeconds(3.6),
         caption:
-          'Undo was never built. The copying tool, TiCDC, chose **a redo log**, which risks less: it saves changes elsewhere, to replay after a disaster.',
+          'Undo was never built. The replication tool, TiCDC, uses **a redo log**, which loses less: it saves changes elsewhere, to replay after a disaster.',
         points: 'chart:baseline',
       },
       {
         id: 'your-turn',
         on: triggerAtSeconds(3.6),
         caption:
-          'Your turn: choose when upstream is lost. Undo follows, and the downtime is the RTO. Does a later disaster always lose more **transfers**?',
+          'Your turn: choose when the upstream is lost. Undo follows, and the downtime is the RTO. Does a later disaster always lose more **transfers**?',
         points: 'histories:at-risk',
         switches: [3.8, 4.7, 5.3].map(disasterAt),
         answers: LOSS_FEEDBACK,
