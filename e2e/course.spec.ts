@@ -34,7 +34,7 @@ test('a question stands between two stops, has a link, and replies to each guess
 
 test('a demo passes through a question', async ({ page }) => {
   const demo = await demoOn(page, '#/design/basics/3');
-  expect(await demo.next()).toContain('each follower has a timer');
+  expect(await demo.next()).toContain('each has an election timer');
   await demo.open('#/course/3?part=predict');
   await expect(question(page)).toBeVisible();
   expect(await demo.next()).toContain('Each half is a Region');

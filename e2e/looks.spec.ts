@@ -304,7 +304,7 @@ for (const width of [1440, 390])
 
 test('the cluster is drawn after a streaming story, and a reload keeps the tool @full', async ({ page }) => {
   await open(page, '#/first-light?tool=checks');
-  await chooseStory(page, 'One slow view holds back all others');
+  await chooseStory(page, 'One slow view blocks all the others');
   await chooseStory(page, 'A store dies');
   await expect(replicas(page)).toHaveCount(18);
   await page.reload();

@@ -33,7 +33,7 @@ test('a demo walks a lesson across steps, and a verb shows everything', async ({
   const first = await demo.sentence();
   expect(await demo.back()).toContain('the read returns v2');
   expect(await demo.next()).toBe(first);
-  expect(await demo.next()).toContain('A merge begins');
+  expect(await demo.next()).toContain('A merge starts');
   expect(await demo.next()).toContain('one Region');
   expect(await demo.moveLeader({ wait: false })).toMatch(/^You /);
   await expect(demo.next()).rejects.toThrow('next: no lesson is shown');

@@ -231,9 +231,9 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     'one script records the five designs, and each verb gets its sentence @full',
     () => {
       expect(node('talk/designs.js', '--rehearse').split('\n')).toEqual([
-        expect.stringMatching(/^You moved the leader .*\. \S/),
+        expect.stringMatching(/^You transferred the leader .*\. \S/),
         expect.stringMatching(/^You killed capture A\. .* s behind\.$/),
-        expect.stringMatching(/^The upstream cluster is lost for good\./),
+        expect.stringMatching(/^The upstream cluster is permanently lost\./),
         expect.stringMatching(/^Recovered by undo after /),
         expect.stringMatching(/^You failed the view \w+\. .* restarted four views; .* restarted one\./),
         expect.stringMatching(/^You cut the link .*\. Cross-zone traffic /),
@@ -255,9 +255,9 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     expect(node('talk/talk.js', '--rehearse').split('\n')).toEqual([
       expect.stringMatching(/^You split Region 2 in two\. \S/),
       expect.stringMatching(/^You merged Region 4 into 5\. \S/),
-      expect.stringMatching(/^You moved the leader of Region 3 to store 1\. \S/),
+      expect.stringMatching(/^You transferred the leader of Region 3 to store 1\. \S/),
       expect.stringMatching(/^You killed capture B\. .* s behind\.$/),
-      'Every check held.',
+      'All checks passed.',
       '',
     ]);
     const probe = (/** @type {string} */ file) =>

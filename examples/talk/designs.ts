@@ -6,7 +6,12 @@ const pace = isRehearsal ? 0.1 : 1;
 
 const SCENES = [
   { story: 'ycsb-a', at: '2s', caption: 'RawKV CDC replicates every write.', verbs: ['move'] },
-  { story: 'capture-joins', at: '9s', caption: 'TiCDC distributes tables across captures.', verbs: ['kill-owner'] },
+  {
+    story: 'capture-joins',
+    at: '9s',
+    caption: 'TiCDC distributes tables across captures.',
+    verbs: ['kill-owner'],
+  },
   {
     story: 'dr-undo',
     at: '4s',

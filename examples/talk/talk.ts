@@ -23,10 +23,10 @@ try {
   await demo.caption('A Region that has grown is [[region:2|split in two]].');
   console.log(await demo.split({ region: 2 }));
 
-  await demo.caption('Two [[region:4 region:5|small neighbours]] are merged.');
+  await demo.caption('Two [[region:4 region:5|small neighbors]] are merged.');
   console.log(await demo.merge({ region: 4 }));
 
-  await demo.caption('A leader moves to the zone of the client.');
+  await demo.caption('A leader is transferred to the client’s zone.');
   console.log(await demo.moveLeader({ region: 3, store: 1 }));
 
   await demo.caption('And when [[process:capture-b|a capture]] crashes?');

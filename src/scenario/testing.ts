@@ -1,7 +1,7 @@
 import { assert, must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
 import { checksum } from './link/checksum.ts';
-import { encodeLink } from './link/codec.ts';
+import { ascii, encodeLink } from './link/codec.ts';
 import { BASE64URL, packPayload } from './link/payload.ts';
 import type { ScenarioDoc } from './document/document.ts';
 import { libraryDoc } from './library/index.ts';
@@ -82,7 +82,10 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
     ['noise as payload', () => RUN_LINK_PREFIX + noise(rng, 1 + rng.below(2_000))],
     ['parameters', (link) => `${link}${pick(rng, ['?', '&'])}${parameters(rng)}`],
     ['another version', (link) => link.replace(RUN_LINK_PREFIX, `#/run/v${rng.next()}.`)],
-    ['a signed document of nonsense', () => linkWithPayload(JSON.stringify({ doc: nonsense(rng, json) }))],
+    [
+      'a signed document of nonsense',
+      () => linkWithPayload(ascii(JSON.stringify({ doc: nonsense(rng, json) }))),
+    ],
     ['longer than links are read', (link) => link + noise(rng, LIMITS.linkChars)],
   ];
   // A few decompression bombs are enough, since each costs as much as a hundred other links.

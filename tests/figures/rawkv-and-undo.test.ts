@@ -39,12 +39,12 @@ test('a clock that stands still keeps its place', async () => {
 });
 
 test.each([
-  ['Move leader, Write', false],
-  ['Split, Move leader, Write', false],
-  ['Cut off store 2, Merge, Write', false],
+  ['Transfer leader, Write', false],
+  ['Split, Transfer leader, Write', false],
+  ['Disconnect store 2, Merge, Write', false],
   ['Merge, Write, Write, Write, Write', true],
   // The switch first reconnects store 2, which must hear PD to give its leadership back.
-  ['Move leader, Cut off store 2, Move leader, Cut off store 2, Write, Merge, Write', true],
+  ['Transfer leader, Disconnect store 2, Transfer leader, Disconnect store 2, Write, Merge, Write', true],
 ])('after %s, the last timestamp has gone back: %s', async (presses, isBack) => {
   const { engine, switches } = yourTurn({ design: 'rawkv-cdc', step: 3 });
   for (const name of presses.split(', ')) {

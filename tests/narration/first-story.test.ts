@@ -208,7 +208,7 @@ describe('a visitor who leaves the script', () => {
       said.add(tell().plain);
     }
     expect(
-      [...said].filter((words) => !/upstream cluster is lost for good|^Recovered by undo/.test(words)),
+      [...said].filter((words) => !/upstream cluster is permanently lost|^Recovered by undo/.test(words)),
     ).toEqual([]);
     const { lostTxns, rpoMs } = must(engine.report().recovery, 'a recovery');
     expect([...said].at(-1)).toContain(

@@ -131,14 +131,14 @@ const JUDGES: Record<QuizQuestionId, (played: ReturnType<typeof play>) => string
 const TELLTALE: Record<QuizQuestionId, RegExp> = {
   write: /any two|own disk/i,
   leader: /election|timer|\ba second\b/i,
-  split: /leads both|moves no leader/i,
+  split: /both leaders|does not move/i,
   clock: /\bpast\b|above/i,
-  resolved: /held back|timestamp order/i,
+  resolved: /is delayed|timestamp order/i,
   capture: /resume|checkpoint is saved/i,
   sink: /twice|replay|wrong/i,
-  disaster: /in halves|wrong/i,
+  disaster: /partially|wrong/i,
   views: /\blogs?\b/i,
-  zones: /no write waits|no vote/i,
+  zones: /never wait|do not vote/i,
 };
 
 describe.each(Object.keys(QUIZ_QUESTIONS) as QuizQuestionId[])('the question on %s', (id) => {

@@ -12,7 +12,7 @@ export const aStoreDiesStory = defineStory({
   title: 'A store dies',
   shows:
     'A database deployed across three availability zones (AZs) loses one store. See which Regions need new leaders, which writes are ' +
-'blocked, and how far the downstream cluster falls behind.',
+    'blocked, and how far the downstream cluster falls behind.',
   seed: 4,
   cluster: {
     ...systemTourStory.cluster,

@@ -6,8 +6,8 @@ export const ackBeforeDiskStory = scriptedStory({
   title: 'Two disks stall, then the power fails',
   shows:
     'The disks of stores 2 and 3 stall, so those stores stop acknowledging entries and nothing commits. Then all three stores lose ' +
-'power, and store 1 restarts last. Without R-ACK-AFTER-PERSIST, the followers acknowledge entries that they never persisted, store ' +
-'1 reports success to its clients, and the next leader is missing those writes.',
+    'power, and store 1 restarts last. Without R-ACK-AFTER-PERSIST, the followers acknowledge entries that they never persisted, store ' +
+    '1 reports success to its clients, and the next leader is missing those writes.',
   commands: [
     { at: atSeconds(3), do: 'fault', id: 'disk-2', fault: 'stall-disk', with: { process: 'store-2' } },
     { at: atSeconds(3), do: 'fault', id: 'disk-3', fault: 'stall-disk', with: { process: 'store-3' } },

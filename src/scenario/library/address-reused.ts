@@ -7,7 +7,7 @@ export const addressReusedStory = defineStory({
   title: 'A new store at an old address (tiflow#12162)',
   shows:
     'Store 1 is removed, and its machine rejoins as store 5. The capture has connected to that address before, and must now use the ' +
-'new store ID. Without R-STORE-ID, it keeps sending requests for store 1, and the lag grows indefinitely.',
+    'new store ID. Without R-STORE-ID, it keeps sending requests for store 1, and the lag grows indefinitely.',
   seed: 1,
   cluster: CDC_CLUSTER,
   config: CONFIG_WITHOUT_SAFE_INTERVAL,

@@ -7,8 +7,8 @@ export const alertsFireStory = defineStory({
   title: 'Which alerts fire, and when',
   shows:
     'This scenario evaluates TiCDC’s Prometheus alert rules on simulated metrics. First a message queue goes down: its changefeed ' +
-'enters the warning state, but no alert rule in TiCDC 8.5 detects that. Then a store stops applying a Region’s log: every ' +
-'changefeed reports normal while replication is stalled, and only a metric on another store reveals the problem.',
+    'enters the warning state, but no alert rule in TiCDC 8.5 detects that. Then a store stops applying a Region’s log: every ' +
+    'changefeed reports normal while replication is stalled, and only a metric on another store reveals the problem.',
   seed: 6,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,

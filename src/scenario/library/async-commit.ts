@@ -8,9 +8,9 @@ export const asyncCommitStory = defineStory({
   title: 'Async commit: committed once all locks are in place',
   shows:
     'With async commit, a transaction is committed once all its locks are written, and its commit ts is their largest min_commit_ts. ' +
-'Each store picks a min_commit_ts above every earlier read and resolved ts, and makes a lock visible to readers before it is in ' +
-'the log. Here the storage layer of store 1 stalls for a second. R-TXN-MAX-TS, R-TXN-MEMORY-LOCK and R-TXN-TRACK-LOCKS keep reads ' +
-'and the changefeed correct during the stall.',
+    'Each store picks a min_commit_ts above every earlier read and resolved ts, and makes a lock visible to readers before it is in ' +
+    'the log. Here the storage layer of store 1 stalls for a second. R-TXN-MAX-TS, R-TXN-MEMORY-LOCK and R-TXN-TRACK-LOCKS keep reads ' +
+    'and the changefeed correct during the stall.',
   seed: 3,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,

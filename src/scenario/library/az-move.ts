@@ -7,7 +7,7 @@ export const zoneMoveStory = scriptedStory({
   title: 'PD restores zone isolation',
   shows:
     'An operator puts two replicas of a Region in the same zone. PD’s placement checker moves one to the zone without a replica. The ' +
-'inspector shows the joint configuration during the move.',
+    'inspector shows the joint configuration during the move.',
   config: {
     ...STORY_CONFIG,
     pd: {
@@ -41,7 +41,8 @@ export const zoneMoveStory = scriptedStory({
     {
       id: 'checked',
       on: { kind: 'pd.operator-created', nth: 2 },
-      caption: 'The placement checker is enabled. It moves a replica to store 3, whose zone does not have one.',
+      caption:
+        'The placement checker is enabled. It moves a replica to store 3, whose zone does not have one.',
     },
     {
       id: 'apart',

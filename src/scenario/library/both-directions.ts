@@ -17,8 +17,8 @@ export const bidirectionalStory = defineStory({
   title: 'Bidirectional replication (tiflow#10925)',
   shows:
     'Each cluster serves five accounts and replicates them to the other. The sink tags its writes, and stores do not send tagged rows ' +
-'to the reverse changefeed. Without R-BDR-SOURCE, a restarted capture omits the tag, so old balances loop back and overwrite new ' +
-'ones.',
+    'to the reverse changefeed. Without R-BDR-SOURCE, a restarted capture omits the tag, so old balances loop back and overwrite new ' +
+    'ones.',
   seed: 3,
   cluster: {
     ...CDC_CLUSTER,

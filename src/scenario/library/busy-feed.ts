@@ -8,7 +8,7 @@ export const busyChangefeedStory = defineStory({
   title: 'A changefeed starts under load',
   shows:
     'A changefeed starts under load while the apply loop, the CDC endpoint and the sink are all slow. Every safety rule on the ' +
-'replication path matters here: disable one and see which check fails.',
+    'replication path matters here: disable one and see which check fails.',
   seed: 3,
   cluster: {
     ...CDC_CLUSTER,

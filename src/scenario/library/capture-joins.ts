@@ -7,7 +7,7 @@ export const captureJoinsStory = defineStory({
   title: 'Captures join and fail over',
   shows:
     'TiCDC’s high availability, starting from a single node. One capture becomes the owner and replicates six tables. Two more join ' +
-'and share the load. Then a capture crashes, followed by the owner. Each time, the remaining captures resume from the checkpoint.',
+    'and share the load. Then a capture crashes, followed by the owner. Each time, the remaining captures resume from the checkpoint.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -34,7 +34,8 @@ export const captureJoinsStory = defineStory({
     {
       id: 'second',
       on: { kind: 'capture.registered', nth: 2 },
-      caption: 'A second capture registers in etcd. It stays idle until the owner next rebalances the tables.',
+      caption:
+        'A second capture registers in etcd. It stays idle until the owner next rebalances the tables.',
     },
     {
       id: 'moves',

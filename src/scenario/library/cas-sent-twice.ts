@@ -20,8 +20,8 @@ export const casSentTwiceStory = scriptedStory({
   title: 'A retried compare-and-swap finds its own value',
   shows:
     'A client acquires a lock with compare-and-swap (CAS). The CAS commits, but the leader is deposed before it finds out, and returns ' +
-'StaleCommand. Here the client reports the result as unknown. Without R-CAS-ONCE, it retries, as client-go does, finds its own ' +
-'value, and reports that the lock is taken. That lock is never released.',
+    'StaleCommand. Here the client reports the result as unknown. Without R-CAS-ONCE, it retries, as client-go does, finds its own ' +
+    'value, and reports that the lock is taken. That lock is never released.',
   config: {
     ...STORY_CONFIG,
     // The client's timeout is longer than the network cut, and the Raft log is kept short so that the new leader must send a snapshot.

@@ -7,9 +7,9 @@ export const gcTooEarlyStory = defineStory({
   title: 'Garbage collection must wait for a paused changefeed',
   shows:
     'Garbage collection (GC) removes overwritten versions and delete markers after two seconds, but a changefeed is paused for longer. ' +
-'The owner keeps PD’s GC safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete when the changefeed ' +
-'resumes. Without the rule, the markers are collected, and deleted keys remain downstream permanently. With config.ticdc.gcTtlUs ' +
-'set to 2s, the protection expires first, and the changefeed fails with ' +
+    'The owner keeps PD’s GC safe point below the checkpoint (R-GC-SAFEPOINT), so the scan finds every delete when the changefeed ' +
+    'resumes. Without the rule, the markers are collected, and deleted keys remain downstream permanently. With config.ticdc.gcTtlUs ' +
+    'set to 2s, the protection expires first, and the changefeed fails with ' +
     'ErrGCTTLExceeded.',
   seed: 21,
   cluster: CDC_CLUSTER,
@@ -36,7 +36,8 @@ export const gcTooEarlyStory = defineStory({
     {
       id: 'paused',
       on: { at: 3.5 * US_PER_S },
-      caption: 'The changefeed is paused. Its checkpoint stops advancing, so the GC safe point must stop too.',
+      caption:
+        'The changefeed is paused. Its checkpoint stops advancing, so the GC safe point must stop too.',
     },
     {
       id: 'still',

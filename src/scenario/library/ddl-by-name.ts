@@ -55,7 +55,8 @@ export const ddlFilterByNameStory = defineStory({
     {
       id: 'truncate',
       on: { kind: 'ddl.pulled', nth: 1 },
-      caption: 'TRUNCATE gives the journal a new table ID. Its name is unchanged, so the changefeed keeps replicating it.',
+      caption:
+        'TRUNCATE gives the journal a new table ID. Its name is unchanged, so the changefeed keeps replicating it.',
     },
     {
       id: 'renamed',
@@ -66,7 +67,8 @@ export const ddlFilterByNameStory = defineStory({
     {
       id: 'cure',
       on: { at: 7_500 * US_PER_MS },
-      caption: 'The operator creates drafts in MySQL, adds that old name to the filter, and resumes the changefeed.',
+      caption:
+        'The operator creates drafts in MySQL, adds that old name to the filter, and resumes the changefeed.',
     },
     {
       id: 'drained',

@@ -8,7 +8,7 @@ export const everyDdlStory = defineStory({
   title: 'Every kind of schema change',
   shows:
     'Rows are inserted, updated and deleted while columns, an index and tables are added and dropped. Each DDL pauses its table at a ' +
-'barrier, so MySQL executes DDL and row changes in the same order as the upstream.',
+    'barrier, so MySQL executes DDL and row changes in the same order as the upstream.',
   seed: 4,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -34,7 +34,8 @@ export const everyDdlStory = defineStory({
     {
       id: 'column',
       on: { kind: 'ddl.pulled', nth: 1 },
-      caption: 'A column is added. Later journal rows wait until MySQL has the column, while the accounts keep replicating.',
+      caption:
+        'A column is added. Later journal rows wait until MySQL has the column, while the accounts keep replicating.',
     },
     {
       id: 'create',
@@ -44,7 +45,8 @@ export const everyDdlStory = defineStory({
     {
       id: 'truncate',
       on: { kind: 'ddl.pulled', nth: 4 },
-      caption: 'TRUNCATE does not emit row deletions. The journal gets a new table ID, and therefore a new span.',
+      caption:
+        'TRUNCATE does not emit row deletions. The journal gets a new table ID, and therefore a new span.',
     },
     {
       id: 'drained',

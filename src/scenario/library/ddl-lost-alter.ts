@@ -34,7 +34,8 @@ export const lostAlterStory = defineStory({
     {
       id: 'sent',
       on: { kind: 'ddl.sent', nth: 1 },
-      caption: 'The checkpoint in etcd has reached ADD COLUMN, and the owner sends the DDL. Its link to MySQL is down.',
+      caption:
+        'The checkpoint in etcd has reached ADD COLUMN, and the owner sends the DDL. Its link to MySQL is down.',
     },
     {
       id: 'dies',
@@ -45,8 +46,7 @@ export const lostAlterStory = defineStory({
     {
       id: 'again',
       on: { kind: 'ddl.sent', nth: 2 },
-      caption:
-        'The new owner sees that the saved barrier equals the checkpoint, so it resends the DDL.',
+      caption: 'The new owner sees that the saved barrier equals the checkpoint, so it resends the DDL.',
     },
     {
       id: 'drained',

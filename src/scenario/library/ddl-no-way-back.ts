@@ -10,7 +10,7 @@ export const irreversibleDdlStory = defineStory({
   title: 'Undo cannot reverse a TRUNCATE',
   shows:
     'A table is truncated after the last syncpoint, and then the upstream is lost. Undo refuses to run, because TRUNCATE produces no ' +
-'row changes to reverse. The redo log records the DDL along with the rows, so recovery can still roll forward.',
+    'row changes to reverse. The redo log records the DDL along with the rows, so recovery can still roll forward.',
   seed: 12,
   untilUs: 14 * US_PER_S,
   cluster: {
@@ -51,8 +51,7 @@ export const irreversibleDdlStory = defineStory({
     {
       id: 'refused',
       on: { kind: 'recovery.refused', nth: 1 },
-      caption:
-        'Undo refuses to run. TRUNCATE does not emit row deletions, so there is nothing to reverse.',
+      caption: 'Undo refuses to run. TRUNCATE does not emit row deletions, so there is nothing to reverse.',
     },
     {
       id: 'redo',

@@ -11,7 +11,7 @@ export const isolatedLeaderStory = scriptedStory({
   title: 'Check-quorum: an isolated leader steps down',
   shows:
     'Store 1 is partitioned from the other stores but not from its clients. It must detect that it has lost its quorum and step down. ' +
-'Otherwise its clients would keep waiting on it after another store becomes leader.',
+    'Otherwise its clients would keep waiting on it after another store becomes leader.',
   // Elections take half as long as in other stories, so that events long after an election still fit into this one.
   config: {
     ...STORY_CONFIG,

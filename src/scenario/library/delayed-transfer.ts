@@ -16,5 +16,6 @@ export const delayedTransferCommands: readonly ScenarioCommand[] = [
 export const DELAYED_TRANSFER_CAPTION: CaptionSpec = {
   id: 'order',
   on: { kind: 'raft.transfer-started', nth: 1 },
-  caption: 'Store 1 starts a leader transfer to store 3. The link between them is slow, so the message is delayed.',
+  caption:
+    'Store 1 starts a leader transfer to store 3. The link between them is slow, so the message is delayed.',
 };

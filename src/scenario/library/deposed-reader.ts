@@ -7,8 +7,8 @@ export const deposedReaderStory = scriptedStory({
   title: 'A stale read from a deposed leader',
   shows:
     'Store 1 is partitioned from its peers but not from clients. Check-quorum is disabled, so it still considers itself the leader. ' +
-'Its lease has expired, so reads must be confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM, the client ' +
-'reads a value that was overwritten two seconds ago.',
+    'Its lease has expired, so reads must be confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM, the client ' +
+    'reads a value that was overwritten two seconds ago.',
   config: { ...STORY_CONFIG, raft: { ...STORY_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [

@@ -97,7 +97,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'A disaster with no recovery plan',
       shows:
         'The upstream cluster is permanently lost. The downstream has most acknowledged transactions, but is missing the latest ones and ' +
-'has only part of some others. It has no record of the last point at which it was consistent.',
+        'has only part of some others. It has no record of the last point at which it was consistent.',
       commands: [CUT_LINK_COMMAND, DISASTER, HEAL_LINK_COMMAND],
       beats: [
         START,
@@ -123,8 +123,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'Syncpoints: consistent snapshots downstream',
       shows:
         'Every two seconds, the changefeed pauses newer transactions until all older ones are written, then records a pair of timestamps ' +
-'downstream. The downstream snapshot at the second timestamp matches the upstream snapshot at the first. After a disaster, these ' +
-'are the only states known to be consistent.',
+        'downstream. The downstream snapshot at the second timestamp matches the upstream snapshot at the first. After a disaster, these ' +
+        'are the only states known to be consistent.',
       commands: [CUT_LINK_COMMAND, DISASTER, HEAL_LINK_COMMAND],
       beats: [
         START,
@@ -152,7 +152,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'Undo back to the last syncpoint',
       shows:
         'The upstream is lost, and a tool rolls the downstream cluster back to its last syncpoint. It reads that cluster’s changes since ' +
-'the syncpoint, and writes their old values back. This was proposed for TiCDC (tiflow#2352) but never built.',
+        'the syncpoint, and writes their old values back. This was proposed for TiCDC (tiflow#2352) but never built.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -195,8 +195,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'Redo log: roll forward after a disaster',
       shows:
         'The upstream is lost, but its redo log survives in a remote object store, and includes changes that had not reached the ' +
-'downstream cluster. A tool applies them in commit order. Only the changes since the log’s last flush are lost: half a second’s ' +
-'worth here.',
+        'downstream cluster. A tool applies them in commit order. Only the changes since the log’s last flush are lost: half a second’s ' +
+        'worth here.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -239,7 +239,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'The redo log’s object store fails',
       shows:
         'Each change is written to a redo log in an object store before it is sent downstream. While the object store is down, replication ' +
-'stops, even though both clusters and the captures are healthy. When it recovers, replication catches up with no data loss.',
+        'stops, even though both clusters and the captures are healthy. When it recovers, replication catches up with no data loss.',
       commands: [
         { at: 3 * US_PER_S, do: 'kill', process: REDO_STORE },
         { at: 7 * US_PER_S, do: 'restart', process: REDO_STORE },
@@ -274,7 +274,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'The owner dies right after a syncpoint',
       shows:
         'The owner writes a syncpoint, releases later rows, and crashes before it saves a later checkpoint. The next owner reaches the ' +
-'same syncpoint, but by then the downstream has newer data. It must keep the original record.',
+        'same syncpoint, but by then the downstream has newer data. It must keep the original record.',
       commands: [OWNER_DIES],
       beats: [
         START,
@@ -301,7 +301,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'Flashback to the last syncpoint',
       shows:
         'The upstream is lost. The downstream cluster still has the MVCC versions from the last syncpoint, and FLASHBACK CLUSTER makes ' +
-'them current again. This reaches the same state as undo, without moving any rows out of the stores.',
+        'them current again. This reaches the same state as undo, without moving any rows out of the stores.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -340,8 +340,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'Garbage collection has passed the syncpoint',
       shows:
         'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default, both are ten ' +
-'minutes. While the operators decide what to do, the last syncpoint’s versions are garbage collected, so neither flashback nor ' +
-'undo can restore it.',
+        'minutes. While the operators decide what to do, the last syncpoint’s versions are garbage collected, so neither flashback nor ' +
+        'undo can restore it.',
       config: { ...STORY_CONFIG, pd: { ...STORY_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [
         CUT_LINK_COMMAND,
@@ -375,7 +375,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       title: 'A planned switchover',
       shows:
         'A drill that operators run while both clusters are healthy: stop writes, wait for the checkpoint to catch up, reverse the ' +
-'changefeed, and switch the application over. No data is lost, at the cost of a short outage.',
+        'changefeed, and switch the application over. No data is lost, at the cost of a short outage.',
       commands: [{ at: 3 * US_PER_S, do: 'switchover' }],
       beats: [
         START,
@@ -406,7 +406,7 @@ export const DISASTER_STORIES: readonly Story[] = [
     title: 'Restore a backup, then start a changefeed',
     shows:
       'A downstream cluster is set up while clients write raw keys upstream. A raw backup is not a snapshot: it contains every change up ' +
-'to its backup ts, plus some later ones. A changefeed that starts from that timestamp brings the downstream in sync.',
+      'to its backup ts, plus some later ones. A changefeed that starts from that timestamp brings the downstream in sync.',
     seed: 12,
     untilUs: 10 * US_PER_S,
     cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['h', 'q'], changefeeds: [] },
@@ -433,7 +433,8 @@ export const DISASTER_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Clients put and delete raw keys. The downstream cluster is empty, and there is no changefeed yet.',
+        caption:
+          'Clients put and delete raw keys. The downstream cluster is empty, and there is no changefeed yet.',
       },
       {
         id: 'saved',

@@ -7,7 +7,7 @@ export const systemTourStory = defineStory({
   title: 'First light: a tour of the whole system',
   shows:
     'Six Regions are replicated across three zones, and two captures stream every change to a downstream cluster. The script transfers ' +
-'a leader, splits and merges Regions, and kills a capture and a store. The latency chart shows the impact of each step.',
+    'a leader, splits and merges Regions, and kills a capture and a store. The latency chart shows the impact of each step.',
   seed: 7,
   cluster: {
     azs: FOUR_ZONES,
@@ -70,7 +70,7 @@ export const systemTourStory = defineStory({
       on: { kind: 'changefeed.checkpoint', nth: 12 },
       caption:
         'A Region’s resolved ts is a watermark: no older write can still arrive. The downstream has everything up to the checkpoint. A ' +
-'disaster would lose the changes since then.',
+        'disaster would lose the changes since then.',
     },
     {
       id: 'transfer',

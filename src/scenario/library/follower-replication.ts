@@ -35,8 +35,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'Follower replication: one copy per zone',
     shows:
       'Every zone has a voter and a TiFlash learner. Normally the leader sends each write to four replicas in other zones, and the cloud ' +
-'provider charges for every byte. Here it sends one copy to each zone, where the voter acts as an agent and relays it. That halves ' +
-'cross-AZ traffic, and delays the learners by a fraction of a millisecond.',
+      'provider charges for every byte. Here it sends one copy to each zone, where the voter acts as an agent and relays it. That halves ' +
+      'cross-AZ traffic, and delays the learners by a fraction of a millisecond.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
     workload: [WRITE_WORKLOAD],
@@ -66,8 +66,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'Five voters in three zones',
     shows:
       'AZ 1 and AZ 2 have two voters each, and AZ 3 has one. With the leader in AZ 1, a write crosses zones twice instead of three ' +
-'times. The leader, its local follower and the first remote replica form a majority, so commit latency is unchanged. With the ' +
-'leader in AZ 3, it sends two copies instead of four.',
+      'times. The leader, its local follower and the first remote replica form a majority, so commit latency is unchanged. With the ' +
+      'leader in AZ 3, it sends two copies instead of four.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [WRITE_WORKLOAD],
@@ -92,8 +92,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'The agent crashes',
     shows:
       'Store 3, which relays its zone’s writes to store 4, crashes. The entries that it had not forwarded are lost, while the leader ' +
-'considers them in flight. Store 4 rejects the next append, so the leader fills the gap within two round trips and replicates to ' +
-'store 4 directly. No acknowledged write is lost.',
+      'considers them in flight. Store 4 rejects the next append, so the leader fills the gap within two round trips and replicates to ' +
+      'store 4 directly. No acknowledged write is lost.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [{ ...WRITE_WORKLOAD, threads: 12 }],
@@ -125,9 +125,9 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'The agent is partitioned from the leader',
     shows:
       'The link between the leader and store 3 silently drops all packets. The leader keeps routing store 4’s writes through store 3, so ' +
-'store 4 is healthy but does not receive them. Each heartbeat finds store 4 behind and catches it up, until the leader stops using ' +
-'store 3. That is the proposed design; with config.replication.afterMiss=direct, the leader replicates to store 4 directly after ' +
-'the first gap.',
+      'store 4 is healthy but does not receive them. Each heartbeat finds store 4 behind and catches it up, until the leader stops using ' +
+      'store 3. That is the proposed design; with config.replication.afterMiss=direct, the leader replicates to store 4 directly after ' +
+      'the first gap.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, afterMiss: 'again' },
@@ -159,8 +159,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'An agent reads its log from disk',
     shows:
       'Store 5 was down for two seconds and is missing hundreds of entries. The leader asks store 2, in the same zone, to send them. ' +
-'Store 2 must first read them from disk, but TiKV drops such reads on a replica that is not the leader. With ' +
-'config.replication.logReads=dropped, the entries never arrive, and at the next heartbeat the leader sends them all across zones.',
+      'Store 2 must first read them from disk, but TiKV drops such reads on a replica that is not the leader. With ' +
+      'config.replication.logReads=dropped, the entries never arrive, and at the next heartbeat the leader sends them all across zones.',
     config: {
       ...BROADCAST,
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: atSeconds(0.002) },
@@ -195,8 +195,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'A replica moves, and a store is mislabeled',
     shows:
       'A replica moves from AZ 2 to AZ 3, and the agents adapt. Then an operator mislabels store 6 as being in the leader’s zone. Once ' +
-'the stores refresh their labels from PD, the leader sends every write to store 6 directly. Labels determine who relays, but ' +
-'traffic cost depends on a machine’s actual location.',
+      'the stores refresh their labels from PD, the leader sends every write to store 6 directly. Labels determine who relays, but ' +
+      'traffic cost depends on a machine’s actual location.',
     config: BROADCAST,
     cluster: { ...TWO_TWO_ONE, stores: [...TWO_TWO_ONE.stores, { az: 'az-3' }] },
     workload: [{ ...WRITE_WORKLOAD, endAtUs: atSeconds(9) }],
@@ -222,7 +222,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         on: { at: atSeconds(5) },
         caption:
           'Store 6 is labeled as AZ 1 in PD, and the stores pick that up within a second. A leader in AZ 1 then treats store 6 as local, and ' +
-'sends it every write directly, across zones.',
+          'sends it every write directly, across zones.',
       },
     ],
   }),
@@ -231,8 +231,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'Follower replication halves cross-AZ traffic',
     shows:
       'Three voters and three learners run under a steady load, with and without follower replication (config.replication.mode). Write ' +
-'latency is the same, with half the cross-AZ traffic. The cost is freshness: learners in remote zones get each write one local hop ' +
-'later.',
+      'latency is the same, with half the cross-AZ traffic. The cost is freshness: learners in remote zones get each write one local hop ' +
+      'later.',
     config: BROADCAST,
     cluster: THREE_AND_LEARNERS,
     workload: [{ ...WRITE_WORKLOAD, thinkUs: 20_000, endAtUs: atSeconds(18) }],
@@ -242,7 +242,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'start',
         on: { at: 0 },
-        caption: 'Each zone has a voter and a learner. The cloud provider charges for every byte that crosses zones.',
+        caption:
+          'Each zone has a voter and a learner. The cloud provider charges for every byte that crosses zones.',
       },
       {
         id: 'links',
@@ -262,8 +263,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'An agent must not acknowledge for others',
     shows:
       'Store 3 relays writes to store 4, but the two are partitioned, and the other followers are unreachable too. A replica may only ' +
-'acknowledge for itself (R-RELAY-OWN-ACK). If store 3 also acknowledged for store 4, the leader would count a majority that does ' +
-'not exist, and the next leader would be missing an acknowledged write.',
+      'acknowledge for itself (R-RELAY-OWN-ACK). If store 3 also acknowledged for store 4, the leader would count a majority that does ' +
+      'not exist, and the next leader would be missing an acknowledged write.',
     config: BROADCAST,
     cluster: TWO_TWO_ONE,
     workload: [],
@@ -308,8 +309,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'Relaying for a deposed leader',
     shows:
       'Store 5 was down. The leader, store 1, asks store 2 to send it the missing entries, and reading them from disk takes four ' +
-'seconds. Meanwhile store 1 crashes and store 3 is elected, so the request is no longer valid (R-RELAY-TERM). If store 2 sent the ' +
-'entries anyway, store 5 would follow a deposed leader and could overwrite entries that the new leader relies on.',
+      'seconds. Meanwhile store 1 crashes and store 3 is elected, so the request is no longer valid (R-RELAY-TERM). If store 2 sent the ' +
+      'entries anyway, store 5 would follow a deposed leader and could overwrite entries that the new leader relies on.',
     config: {
       ...BROADCAST,
       // Log GC is slowed along with the disk, because the entries being read must still be in the log.
@@ -342,8 +343,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       {
         id: 'dead',
         on: { kind: 'process.crashed', nth: 1, process: 'store-1' },
-        caption:
-          'Store 1 is down. Store 2 is still reading the entries to send on its behalf.',
+        caption: 'Store 1 is down. Store 2 is still reading the entries to send on its behalf.',
       },
       {
         id: 'read',
@@ -358,8 +358,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     title: 'Playground: follower replication',
     shows:
       'Five voters and a learner run in three zones, with logs so short that a replica that was down needs a snapshot from a peer in its ' +
-'zone. Sweep it with --nemesis: agents are killed, isolated and mislabeled, and all replicas must end up with the same log and ' +
-'data.',
+      'zone. Sweep it with --nemesis: agents are killed, isolated and mislabeled, and all replicas must end up with the same log and ' +
+      'data.',
     config: {
       ...BROADCAST,
       raft: { ...BROADCAST.raft, logGcCountLimit: 60 },

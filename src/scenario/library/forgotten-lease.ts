@@ -6,8 +6,8 @@ export const forgottenLeaseStory = scriptedStory({
   title: 'A restarted store forgets a lease',
   shows:
     'While the leader’s lease is valid, its followers do not elect another leader. Store 3 restarts and recovers its term and vote, ' +
-'but not the lease. If it voted immediately, store 2 could become leader and accept writes while store 1 is still serving reads. ' +
-'So a restarted store does not vote for one election timeout.',
+    'but not the lease. If it voted immediately, store 2 could become leader and accept writes while store 1 is still serving reads. ' +
+    'So a restarted store does not vote for one election timeout.',
   seed: 3,
   cluster: { splitKeys: [] },
   workload: [],

@@ -8,8 +8,8 @@ export const unsentRowsCrashStory = defineStory({
   title: 'A capture dies with unsent rows',
   shows:
     'The link from capture B to the downstream cluster is slow, so changes pile up in its sink. The span’s resolved ts advances, but ' +
-'the checkpoint only covers flushed rows (R-CKPT-AFTER-FLUSH). Then B crashes. Capture A must resume from the checkpoint ' +
-'(R-REDISPATCH-FROM-CKPT), because only B had the rows between the checkpoint and the resolved ts.',
+    'the checkpoint only covers flushed rows (R-CKPT-AFTER-FLUSH). Then B crashes. Capture A must resume from the checkpoint ' +
+    '(R-REDISPATCH-FROM-CKPT), because only B had the rows between the checkpoint and the resolved ts.',
   seed: 11,
   cluster: {
     ...CDC_CLUSTER,

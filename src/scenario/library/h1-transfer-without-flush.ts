@@ -5,7 +5,7 @@ export const transferWithoutFlushStory = staleTsCacheStory({
   title: 'A new leader must flush its cached timestamps',
   shows:
     'Store 2 becomes leader of Region 1 while its cached timestamps are older than those that store 1 has used. It must flush its TSO ' +
-'cache first (R-FLUSH-LEADER). Otherwise the second write to key a gets the smaller timestamp, and a read returns the first value.',
+    'cache first (R-FLUSH-LEADER). Otherwise the second write to key a gets the smaller timestamp, and a read returns the first value.',
   then: [
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
     { at: ms(3_300), do: 'put', key: 'a', value: 'v2' },
@@ -20,7 +20,8 @@ export const transferWithoutFlushStory = staleTsCacheStory({
     {
       id: 'flushed',
       on: { kind: 'ts.synced', nth: 3 },
-      caption: 'Store 2 has flushed its TSO cache and fetched new timestamps. Only now does it accept writes.',
+      caption:
+        'Store 2 has flushed its TSO cache and fetched new timestamps. Only now does it accept writes.',
     },
     {
       id: 'beat-4',

@@ -5,8 +5,8 @@ export const failedFlushStory = timestampStory({
   title: 'A failed flush must still clear the cache',
   shows:
     'Store 2 becomes leader of Region 1 while it cannot reach PD, so its timestamp flush fails. It must discard its TSO cache anyway ' +
-'(R-CLEAR-ON-FAILED-FLUSH). Writes to all its Regions are then blocked until PD is reachable, which trades availability for ' +
-'correct ordering.',
+    '(R-CLEAR-ON-FAILED-FLUSH). Writes to all its Regions are then blocked until PD is reachable, which trades availability for ' +
+    'correct ordering.',
   untilUs: ms(8_000),
   commands: [
     cutFromPd(2, ms(2_900)),
@@ -31,7 +31,8 @@ export const failedFlushStory = timestampStory({
     {
       id: 'beat-3',
       on: { kind: 'ts.flush-failed', nth: 1 },
-      caption: 'The flush fails. Store 2 discards its cache, so writes to Region 2 cannot get timestamps either.',
+      caption:
+        'The flush fails. Store 2 discards its cache, so writes to Region 2 cannot get timestamps either.',
     },
     {
       id: 'beat-4',

@@ -7,9 +7,9 @@ export const pdFallsBackStory = timestampStory({
   title: 'PD’s timestamps move backward',
   shows:
     'PD fails over and back just as store 2 becomes leader of Region 1. A timestamp flush is only safe if PD’s timestamps keep ' +
-'increasing. If pd-1 allocates timestamps before it reads the saved upper bound (R-TSO-SYNC-FIRST disabled), the new batch is ' +
-'older than timestamps that store 1 has used. A store only detects this if its own last batch was newer. Store 2 cannot detect it; ' +
-'store 1 does, and rejects further timestamps.',
+    'increasing. If pd-1 allocates timestamps before it reads the saved upper bound (R-TSO-SYNC-FIRST disabled), the new batch is ' +
+    'older than timestamps that store 1 has used. A store only detects this if its own last batch was newer. Store 2 cannot detect it; ' +
+    'store 1 does, and rejects further timestamps.',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [
     {

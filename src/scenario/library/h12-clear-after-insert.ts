@@ -14,7 +14,7 @@ export const clearAfterInsertStory = staleTsCacheStory({
   title: 'A flush must replace the cache atomically',
   shows:
     'Store 2 flushes its TSO cache. A buggy flush could insert the new batch first and discard the old ones later, so writes in ' +
-'between would get old timestamps. Discarding and inserting must be atomic (R-CLEAR-INSERT-ATOMIC).',
+    'between would get old timestamps. Discarding and inserting must be atomic (R-CLEAR-INSERT-ATOMIC).',
   then: [
     { at: ms(3_100), do: 'transferLeader', region: 1, store: 2 },
     ...WRITE_BURST,

@@ -6,8 +6,8 @@ export const flushTooLateStory = staleTsCacheStory({
   title: 'A write slips in before the flush',
   shows:
     'Store 2 has become leader of Region 1, and has requested new timestamps from PD over a slow link. It must reject writes until ' +
-'they arrive (R-SYNC-GATE). Without that rule, or with config.causalTs.flushOn=leader, a write in between gets a timestamp from ' +
-'the old cache.',
+    'they arrive (R-SYNC-GATE). Without that rule, or with config.causalTs.flushOn=leader, a write in between gets a timestamp from ' +
+    'the old cache.',
   then: [
     {
       at: ms(3_050),

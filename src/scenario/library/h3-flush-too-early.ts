@@ -17,9 +17,9 @@ export const flushTooEarlyStory = timestampStory({
   title: 'A timestamp flush before winning the election',
   shows:
     'Store 2 campaigns for Region 1, but its vote requests are slow. Store 1 is still the leader and publishes a resolved ts. ' +
-'Timestamps fetched during the campaign would be older than that, so the flush must come after the election. Set ' +
-'config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe interval (R-SAFE-INTERVAL) prevents data ' +
-'loss, because the capture resubscribes from three seconds earlier.',
+    'Timestamps fetched during the campaign would be older than that, so the flush must come after the election. Set ' +
+    'config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe interval (R-SAFE-INTERVAL) prevents data ' +
+    'loss, because the capture resubscribes from three seconds earlier.',
   config: {
     ...STORY_CONFIG,
     causalTs: { ...STORY_CONFIG.causalTs, allocAheadUs: ms(3_000) },

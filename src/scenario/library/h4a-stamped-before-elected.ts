@@ -6,8 +6,8 @@ export const stampedBeforeElectedStory = timestampStory({
   title: 'Timestamped as a follower, proposed as the leader',
   shows:
     'A client sends a write to store 2 before that store is the leader. The write must be rejected (R-SYNC-GATE). In TiKV 6.3, the ' +
-'storage layer assigned it a timestamp from a stale cache without checking leadership, and raftstore accepted it after the ' +
-'election.',
+    'storage layer assigned it a timestamp from a stale cache without checking leadership, and raftstore accepted it after the ' +
+    'election.',
   commands: [
     cutFromPd(2),
     { at: ms(3_000), do: 'put', key: 'a', value: 'v1' },
@@ -35,8 +35,7 @@ export const stampedBeforeElectedStory = timestampStory({
     {
       id: 'beat-4',
       on: { kind: 'raft.role-changed', nth: 4, region: 1, process: 'store-2' },
-      caption:
-        'Now store 2 is elected. It rejected the early write, so it never proposes a stale timestamp.',
+      caption: 'Now store 2 is elected. It rejected the early write, so it never proposes a stale timestamp.',
     },
   ],
 });

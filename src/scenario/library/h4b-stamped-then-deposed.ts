@@ -7,8 +7,8 @@ export const stampedThenDeposedStory = timestampStory({
   title: 'Timestamped in one term, proposed in another',
   shows:
     'A write gets its timestamp on store 1, then stalls before it is proposed. Leadership moves to store 2, which publishes a resolved ' +
-'ts, and then moves back. The old write must be rejected (R-TERM-CHECK). Clients would not notice if it succeeded, but it would ' +
-'commit below the resolved ts.',
+    'ts, and then moves back. The old write must be rejected (R-TERM-CHECK). Clients would not notice if it succeeded, but it would ' +
+    'commit below the resolved ts.',
   cluster: CDC_CLUSTER,
   untilUs: ms(7_000),
   commands: [
@@ -30,7 +30,8 @@ export const stampedThenDeposedStory = timestampStory({
     {
       id: 'beat-2',
       on: { kind: 'command.applied', nth: 2 },
-      caption: 'Store 1 assigns a timestamp to a write to key a, which then waits for the busy storage worker.',
+      caption:
+        'Store 1 assigns a timestamp to a write to key a, which then waits for the busy storage worker.',
     },
     {
       id: 'beat-3',

@@ -6,7 +6,7 @@ export const mergeWithoutFlushStory = staleTsCacheStory({
   title: 'A merge brings in data with newer timestamps',
   shows:
     'Region 1 (leader on store 1) is merged into Region 2 (leader on store 2), and store 2’s cached timestamps are older. There is no ' +
-'leader change, so the merge itself must trigger a timestamp flush (R-FLUSH-MERGE).',
+    'leader change, so the merge itself must trigger a timestamp flush (R-FLUSH-MERGE).',
   then: [
     { at: ms(3_100), do: 'mergeRegion', region: 1, target: 2 },
     { at: ms(3_600), do: 'put', key: 'a', value: 'v2' },

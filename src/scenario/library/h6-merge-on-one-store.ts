@@ -6,7 +6,7 @@ export const mergeOnOneStoreStory = timestampStory({
   title: 'Merging two Regions with leaders on one store',
   shows:
     'The control case for a merge without a timestamp flush. Region 1’s leader is first transferred to store 2, which flushes its TSO ' +
-'cache at that point. The merge does not need another flush, so disabling R-FLUSH-MERGE is harmless here.',
+    'cache at that point. The merge does not need another flush, so disabling R-FLUSH-MERGE is harmless here.',
   rules: { off: ['R-FLUSH-MERGE'] },
   commands: [
     cutFromPd(2),
@@ -32,7 +32,8 @@ export const mergeOnOneStoreStory = timestampStory({
     {
       id: 'beat-3',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption: 'Both leaders were on the same store, so no other store has written these keys since the flush.',
+      caption:
+        'Both leaders were on the same store, so no other store has written these keys since the flush.',
     },
   ],
 });

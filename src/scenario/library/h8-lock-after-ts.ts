@@ -8,8 +8,8 @@ export const lockAfterTsStory = defineStory({
   title: 'A memory lock blocks the resolved ts',
   shows:
     'The storage layer of store 1 stalls for a second, with writes that have timestamps but are not yet proposed. Their memory locks ' +
-'keep the resolved ts below them. Without R-LOCK-BEFORE-TS, the lock is taken too late, and without R-SECOND-TS, the write shares ' +
-'its lock’s timestamp. Either way, the write commits below a published resolved ts.',
+    'keep the resolved ts below them. Without R-LOCK-BEFORE-TS, the lock is taken too late, and without R-SECOND-TS, the write shares ' +
+    'its lock’s timestamp. Either way, the write commits below a published resolved ts.',
   cluster: THREE_STORES,
   config: RAWKV_CASE_CONFIG,
   workload: [

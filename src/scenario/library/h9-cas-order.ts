@@ -9,9 +9,9 @@ export const casOrderStory = defineStory({
   title: 'Compare-and-swap: one lock, two holders',
   shows:
     'Eight threads compete for one lock using compare-and-swap, and each swap waits 0.3 ms for the store’s busy scheduler. A swap gets ' +
-'its timestamp while holding the key’s latch, so timestamps follow execution order. Without R-TS-IN-LATCH, a swap that is ' +
-'overtaken before it gets the latch succeeds with the smaller timestamp. Its value is never visible, and a second thread acquires ' +
-'the lock.',
+    'its timestamp while holding the key’s latch, so timestamps follow execution order. Without R-TS-IN-LATCH, a swap that is ' +
+    'overtaken before it gets the latch succeeds with the smaller timestamp. Its value is never visible, and a second thread acquires ' +
+    'the lock.',
   cluster: { ...THREE_STORES, captures: [], recovery: null, changefeeds: [] },
   // Simulate a busy scheduler pool: a command waits about as long for a thread as for the network.
   config: { ...RAWKV_CASE_CONFIG, store: { ...RAWKV_CASE_CONFIG.store, scheduleUs: 300 } },

@@ -8,8 +8,8 @@ export const halfCommittedStory = defineStory({
   title: 'Two-phase commit: the client dies halfway',
   shows:
     'A client crashes while its primary key’s commit is in flight. The primary alone determines the outcome (R-TXN-PRIMARY-FIRST): no ' +
-'other key commits before it, so any client that finds the locks can roll the transaction back. Without the rule, account 1 ' +
-'commits but account 0 does not, leaving a partial transfer.',
+    'other key commits before it, so any client that finds the locks can roll the transaction back. Without the rule, account 1 ' +
+    'commits but account 0 does not, leaving a partial transfer.',
   seed: 2,
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,

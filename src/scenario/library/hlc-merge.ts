@@ -5,7 +5,7 @@ export const hlcMergeStory = timestampStory({
   title: 'Hybrid logical clocks (HLC): a merge',
   shows:
     'Region 1 (leader on store 1) is merged into Region 2 (leader on store 2), and store 2’s clock is behind. The surviving leader ' +
-'must advance its clock past the largest timestamp of both Regions (R-RMT-MERGE).',
+    'must advance its clock past the largest timestamp of both Regions (R-RMT-MERGE).',
   config: HLC_CONFIG,
   commands: [
     slowLinkFromPd(2),

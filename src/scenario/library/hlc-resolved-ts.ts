@@ -6,8 +6,8 @@ export const hlcResolvedTsStory = timestampStory({
   title: 'Hybrid logical clocks (HLC): a resolved ts',
   shows:
     'Store 2 becomes leader of Region 1 while its clock is behind the resolved ts that store 1 has published. The Region’s largest ' +
-'timestamp only covers writes, so the resolved ts must reach the new leader too (R-HLC-RESOLVED). Otherwise the changefeed misses ' +
-'the next write.',
+    'timestamp only covers writes, so the resolved ts must reach the new leader too (R-HLC-RESOLVED). Otherwise the changefeed misses ' +
+    'the next write.',
   config: HLC_CONFIG,
   untilUs: ms(7_000),
   cluster: CDC_CLUSTER,
@@ -37,7 +37,8 @@ export const hlcResolvedTsStory = timestampStory({
     {
       id: 'written',
       on: { kind: 'client.acked', nth: 1 },
-      caption: 'Store 1 timestamps a write to key a. There are no more writes, but the resolved ts keeps advancing.',
+      caption:
+        'Store 1 timestamps a write to key a. There are no more writes, but the resolved ts keeps advancing.',
     },
     {
       id: 'transfer',

@@ -5,7 +5,7 @@ export const hlcSplitStory = timestampStory({
   title: 'Hybrid logical clocks (HLC): a split',
   shows:
     'Region 1 is split. Store 2, whose clock is behind, becomes leader of the new Region before anything is written to it. The new ' +
-'Region must inherit its parent’s largest timestamp (R-RMT-SPLIT).',
+    'Region must inherit its parent’s largest timestamp (R-RMT-SPLIT).',
   config: HLC_CONFIG,
   commands: [
     cutFromPd(2),

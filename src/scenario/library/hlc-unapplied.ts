@@ -5,7 +5,7 @@ export const hlcUnappliedStory = timestampStory({
   title: 'Hybrid logical clocks (HLC): unapplied entries',
   shows:
     'Stores 2 and 3 have a write to key a in their logs, but have not applied it when store 1 crashes. The new leader must account for ' +
-'all timestamps in its log, not just the applied ones (R-RMT-APPENDED).',
+    'all timestamps in its log, not just the applied ones (R-RMT-APPENDED).',
   config: HLC_CONFIG,
   untilUs: ms(8_000),
   commands: [

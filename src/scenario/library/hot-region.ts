@@ -27,7 +27,11 @@ export const hotRegionStory = scriptedStory({
   workload: [{ ...SCRIPTED_STORY_LOAD, threads: 12, keys: 60, readPercent: 70, endAtUs: atSeconds(7) }],
   untilUs: atSeconds(8),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'There is one Region with one leader, so store 1 handles all the load.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'There is one Region with one leader, so store 1 handles all the load.',
+    },
     {
       id: 'split',
       on: { kind: 'region.split-proposed', nth: 1 },

@@ -7,8 +7,8 @@ export const incompleteLogStory = scriptedStory({
   title: 'A candidate with an incomplete log',
   shows:
     'Store 1 starts a leader transfer to store 3, but the message is delayed. Store 1 aborts the transfer and commits a write with ' +
-'store 2. Then the message arrives and store 3 campaigns. Store 2 refuses to vote for a candidate whose log is behind its own ' +
-'(R-VOTE-LOG-CHECK). Otherwise store 3 would become leader while missing an acknowledged write.',
+    'store 2. Then the message arrives and store 3 campaigns. Store 2 refuses to vote for a candidate whose log is behind its own ' +
+    '(R-VOTE-LOG-CHECK). Otherwise store 3 would become leader while missing an acknowledged write.',
   seed: 8,
   workload: [],
   cluster: { splitKeys: [] },
@@ -22,7 +22,11 @@ export const incompleteLogStory = scriptedStory({
   ],
   untilUs: atSeconds(8),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region has replicas on three stores. Store 1 is the leader.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'One Region has replicas on three stores. Store 1 is the leader.',
+    },
     DELAYED_TRANSFER_CAPTION,
     {
       id: 'written',
@@ -39,7 +43,8 @@ export const incompleteLogStory = scriptedStory({
     {
       id: 'elected',
       on: { kind: 'ts.synced', nth: 2 },
-      caption: 'Store 2 wins instead. It transfers leadership to store 3 only after store 3’s log has caught up.',
+      caption:
+        'Store 2 wins instead. It transfers leadership to store 3 only after store 3’s log has caught up.',
     },
     {
       id: 'read',

@@ -8,8 +8,8 @@ export const jointConsensusStory = scriptedStory({
   title: 'Joint consensus needs both majorities',
   shows:
     'A replica moves from store 3 to store 4. During joint consensus, a commit needs a majority of both the old members (1, 2, 3) and ' +
-'the new ones (1, 2, 4) (R-JOINT-BOTH-HALVES). Stores 2 and 3 are partitioned before they learn that the change is committed. If ' +
-'the new majority were enough, stores 1 and 4 would acknowledge a write while stores 2 and 3 elect a leader that does not have it.',
+    'the new ones (1, 2, 4) (R-JOINT-BOTH-HALVES). Stores 2 and 3 are partitioned before they learn that the change is committed. If ' +
+    'the new majority were enough, stores 1 and 4 would acknowledge a write while stores 2 and 3 elect a leader that does not have it.',
   // The late reply of store 2 must still arrive after the link to it is cut.
   config: withProductionKeepalive(STORY_CONFIG),
   workload: [],

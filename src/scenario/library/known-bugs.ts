@@ -13,12 +13,14 @@ export interface KnownBug {
 export const KNOWN_BUGS: readonly KnownBug[] = [
   {
     reports: ['tikv#12573'],
-    happened: 'A get after two puts returned the first value, because a new leader wrote before flushing its TSO cache.',
+    happened:
+      'A get after two puts returned the first value, because a new leader wrote before flushing its TSO cache.',
     stories: ['h2-flush-too-late'],
   },
   {
     reports: ['migration#196'],
-    happened: 'Changes were lost after a leader transfer, because the store flushed its TSO cache before winning the election.',
+    happened:
+      'Changes were lost after a leader transfer, because the store flushed its TSO cache before winning the election.',
     stories: ['h3-flush-too-early'],
   },
   {

@@ -20,9 +20,9 @@ export const txnLongOrLargeStory = defineStory({
   title: 'A long transaction and a large one',
   shows:
     'Does a long or a large transaction cause changefeed lag? A long one does not, because pessimistic locks do not block the resolved ' +
-'ts. A large one blocks it from its first prewrite to its last commit, and only then can the sink write its rows. That write is ' +
-'almost instant here, but can take minutes in production. In this scenario, 250 batches are sent one at a time, between zones that ' +
-'are 7 ms apart.',
+    'ts. A large one blocks it from its first prewrite to its last commit, and only then can the sink write its rows. That write is ' +
+    'almost instant here, but can take minutes in production. In this scenario, 250 batches are sent one at a time, between zones that ' +
+    'are 7 ms apart.',
   untilUs: seconds(30),
   stopWhenDrained: true,
   rate: 1,
@@ -52,7 +52,8 @@ export const txnLongOrLargeStory = defineStory({
     {
       id: 'long',
       on: { at: seconds(2.5) },
-      caption: 'The resolved ts passes the lock held by “long”: a pessimistic lock only blocks writes to its row.',
+      caption:
+        'The resolved ts passes the lock held by “long”: a pessimistic lock only blocks writes to its row.',
     },
     {
       id: 'locked',
@@ -99,9 +100,9 @@ export const txnLargeSinkStory = defineStory({
   title: 'A large transaction: split or atomic',
   shows:
     'A 3 MB transaction is replicated to two databases. By default, the sink splits it into 256 KiB batches, so readers of the first ' +
-'database see a partial transaction. TiCDC does this to reduce lag and memory use, since batches are written in parallel; here row ' +
-'writes take no time, so that benefit is not visible. With transaction-atomicity=table, the second database receives it as one ' +
-'transaction.',
+    'database see a partial transaction. TiCDC does this to reduce lag and memory use, since batches are written in parallel; here row ' +
+    'writes take no time, so that benefit is not visible. With transaction-atomicity=table, the second database receives it as one ' +
+    'transaction.',
   untilUs: seconds(20),
   stopWhenDrained: true,
   config: TIDB_CONFIG,
@@ -139,7 +140,8 @@ export const txnLargeSinkStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Both databases now have the same rows. Only readers of mysql-1 could see “large” partially applied.',
+      caption:
+        'Both databases now have the same rows. Only readers of mysql-1 could see “large” partially applied.',
     },
   ],
 });

@@ -7,8 +7,8 @@ export const lateChangefeedStory = defineStory({
   title: 'The incremental scan of a new changefeed',
   shows:
     'A changefeed starts under load, and store 1 scans its two Regions in turn. It streams each Region from the exact log index of its ' +
-'snapshot (R-SNAPSHOT-ATOMIC), so no change is missed, even while the CDC endpoint is behind. The endpoint preserves order: a ' +
-'resolved ts is sent after the rows that came before it (R-FIFO-ENDPOINT).',
+    'snapshot (R-SNAPSHOT-ATOMIC), so no change is missed, even while the CDC endpoint is behind. The endpoint preserves order: a ' +
+    'resolved ts is sent after the rows that came before it (R-FIFO-ENDPOINT).',
   seed: 1,
   cluster: {
     ...CDC_CLUSTER,
@@ -35,7 +35,8 @@ export const lateChangefeedStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Four clients put and delete keys, with no changefeed yet. Store 1 is the leader of Regions 1 and 4.',
+      caption:
+        'Four clients put and delete keys, with no changefeed yet. Store 1 is the leader of Regions 1 and 4.',
     },
     {
       id: 'snapshots',

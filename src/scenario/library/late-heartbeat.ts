@@ -7,8 +7,8 @@ export const lateHeartbeatStory = scriptedStory({
   title: 'A late heartbeat reply must not renew a lease',
   shows:
     'Store 1 sends a heartbeat to renew its lease. Store 2 replies immediately, but store 3’s reply is delayed. Store 1 hangs, and the ' +
-'others elect a leader and accept writes. When store 1 resumes, it sends another heartbeat, and the old reply arrives. If that ' +
-'reply counted for the new request, store 1 would regain its lease and serve stale reads.',
+    'others elect a leader and accept writes. When store 1 resumes, it sends another heartbeat, and the old reply arrives. If that ' +
+    'reply counted for the new request, store 1 would regain its lease and serve stale reads.',
   cluster: { clients: 2 },
   config: withProductionKeepalive(STORY_CONFIG),
   commands: [

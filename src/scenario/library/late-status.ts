@@ -7,8 +7,8 @@ export const lateOwnerStatusStory = defineStory({
   title: 'A late checkpoint from a former owner',
   shows:
     'Capture A is the owner, and its latency to etcd rises by six seconds. Its lease expires while a checkpoint is in flight, and ' +
-'capture B becomes the owner and advances the checkpoint. The delayed write is a transaction conditional on the old owner key and ' +
-'status (R-OWNER-TXN-GUARD). Both have changed, so etcd rejects it. Without the guard, the checkpoint moves backward.',
+    'capture B becomes the owner and advances the checkpoint. The delayed write is a transaction conditional on the old owner key and ' +
+    'status (R-OWNER-TXN-GUARD). Both have changed, so etcd rejects it. Without the guard, the checkpoint moves backward.',
   seed: 12,
   cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,

@@ -54,7 +54,8 @@ export const leaseInMergeStory = scriptedStory({
     {
       id: 'complete',
       on: { kind: 'region.merge-committed', nth: 3 },
-      caption: 'Store 1 has caught up. The read that it kept rejecting now returns the new value from Region 2.',
+      caption:
+        'Store 1 has caught up. The read that it kept rejecting now returns the new value from Region 2.',
     },
   ],
 });

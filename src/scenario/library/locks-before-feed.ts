@@ -12,8 +12,8 @@ export const locksBeforeChangefeedStory = defineStory({
   title: 'Locks that are older than the changefeed',
   shows:
     'The client’s requests take almost a second to reach store 1, so its locks are long-lived and its commit timestamps are old when ' +
-'they arrive. Meanwhile, a changefeed is created. Its incremental scan reads existing locks first (R-TXN-SCAN-LOCKS), and later ' +
-'locks are tracked (R-TXN-TRACK-LOCKS). This keeps the resolved ts below them, and makes their values available when they commit.',
+    'they arrive. Meanwhile, a changefeed is created. Its incremental scan reads existing locks first (R-TXN-SCAN-LOCKS), and later ' +
+    'locks are tracked (R-TXN-TRACK-LOCKS). This keeps the resolved ts below them, and makes their values available when they commit.',
   seed: 9,
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,

@@ -6,7 +6,7 @@ export const preVoteStory = scriptedStory({
   title: 'Pre-vote: an isolated store rejoins quietly',
   shows:
     'Store 3 is isolated and stops hearing from any leader. With pre-vote, it checks whether it could win an election before ' +
-'increasing its term. No peer responds, so it does not disrupt the cluster when it rejoins.',
+    'increasing its term. No peer responds, so it does not disrupt the cluster when it rejoins.',
   commands: [
     { at: atSeconds(1), do: 'fault', id: 'away', fault: 'partition-az', with: { az: 'az-3' } },
     { at: atSeconds(10), do: 'heal', id: 'away' },

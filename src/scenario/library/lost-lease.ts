@@ -7,7 +7,7 @@ export const lostLeaseStory = defineStory({
   title: 'A capture loses its lease',
   shows:
     'Capture B is partitioned from etcd only. Once its lease has expired by its own clock, it must stop before another capture takes ' +
-'over its spans. Without R-SUICIDE, it keeps running, and two captures write the same keys.',
+    'over its spans. Without R-SUICIDE, it keeps running, and two captures write the same keys.',
   seed: 16,
   cluster: {
     ...CDC_CLUSTER,

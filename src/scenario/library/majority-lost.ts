@@ -19,12 +19,14 @@ export const majorityLostStory = scriptedStory({
     {
       id: 'lost',
       on: { kind: 'process.crashed', nth: 2 },
-      caption: 'Two disks are lost. One replica out of three is not a majority, so reads and writes are unavailable.',
+      caption:
+        'Two disks are lost. One replica out of three is not a majority, so reads and writes are unavailable.',
     },
     {
       id: 'given-up',
       on: { kind: 'pd.unsafe-recovery', nth: 1 },
-      caption: 'Unsafe recovery removes the two stores. PD collects replica reports from the surviving stores.',
+      caption:
+        'Unsafe recovery removes the two stores. PD collects replica reports from the surviving stores.',
     },
     {
       id: 'recovered',

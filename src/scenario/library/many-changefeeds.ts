@@ -16,7 +16,7 @@ export const manyChangefeedsStory = defineStory({
   title: 'Replicating to Kafka, S3 and MySQL',
   shows:
     'Three changefeeds replicate the same bank data to a message queue, to files and to a SQL database. The database goes down for six ' +
-'seconds. Its changefeed stalls while the other two continue, and PD retains the old versions that the slowest one still needs.',
+    'seconds. Its changefeed stalls while the other two continue, and PD retains the old versions that the slowest one still needs.',
   seed: 6,
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
@@ -54,6 +54,10 @@ export const manyChangefeedsStory = defineStory({
       caption:
         'The database is back. Its changefeed has been retrying with backoff, and resumes from its checkpoint.',
     },
-    { id: 'drained', on: { kind: 'run.drained', nth: 1 }, caption: 'All three downstream systems have caught up.' },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption: 'All three downstream systems have caught up.',
+    },
   ],
 });

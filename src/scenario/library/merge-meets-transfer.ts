@@ -6,7 +6,7 @@ export const mergeMeetsTransferStory = scriptedStory({
   title: 'Splits, a merge and a transfer collide',
   shows:
     'Several operations race: two concurrent splits of one Region, requests with a stale epoch, a leader transfer just before a merge, ' +
-'and a merge while a store is down. Some are rejected or retried, but no data is lost.',
+    'and a merge while a store is down. Some are rejected or retried, but no data is lost.',
   commands: [
     // Remove each PD operator explicitly, so that the next one starts at once. PD would otherwise run them one after the other.
     { at: atSeconds(1), do: 'splitRegion', region: 1, key: 'd' },

@@ -8,11 +8,11 @@ export const mergeResolvedTsStory = defineStory({
   title: 'A resolved ts for a merged-away Region',
   shows:
     'This data loss was reproduced on TiKV 8.5.5 with TiKV-CDC, by delaying two stores with a failpoint. It has no issue number. The ' +
-'leader of Region 1 commits PrepareMerge but applies it slowly, while Region 2 absorbs the range and accepts a write. With ' +
-'R-RTS-HONOUR-DISCARD disabled, as in the real code, store 1 still reaches a quorum and publishes a resolved ts above that write. ' +
-'A changefeed that ends at the old boundary then loses the row. With the rule enabled, nothing is published after PrepareMerge ' +
-'commits. A changefeed that covers both Regions is safe either way, because it resubscribes from the older of their two ' +
-'checkpoints.',
+    'leader of Region 1 commits PrepareMerge but applies it slowly, while Region 2 absorbs the range and accepts a write. With ' +
+    'R-RTS-HONOUR-DISCARD disabled, as in the real code, store 1 still reaches a quorum and publishes a resolved ts above that write. ' +
+    'A changefeed that ends at the old boundary then loses the row. With the rule enabled, nothing is published after PrepareMerge ' +
+    'commits. A changefeed that covers both Regions is safe either way, because it resubscribes from the older of their two ' +
+    'checkpoints.',
   seed: 5,
   cluster: {
     ...CDC_CLUSTER,
@@ -62,8 +62,7 @@ export const mergeResolvedTsStory = defineStory({
     {
       id: 'committed',
       on: { kind: 'region.merge-committed', nth: 1 },
-      caption:
-        'Store 2 has absorbed Region 1’s range and flushed its TSO cache. Store 1 does not know yet.',
+      caption: 'Store 2 has absorbed Region 1’s range and flushed its TSO cache. Store 1 does not know yet.',
     },
     {
       id: 'write',

@@ -8,7 +8,7 @@ export const mergedAwayStory = defineStory({
   title: 'A subscription to a Region that is merged away',
   shows:
     'Between PrepareMerge and CommitMerge, a capture subscribes to the Region that is about to be merged away. The store must notify ' +
-'it when the merge completes. Otherwise the capture waits indefinitely, and the checkpoint stops advancing.',
+    'it when the merge completes. Otherwise the capture waits indefinitely, and the checkpoint stops advancing.',
   seed: 9,
   cluster: { ...CDC_CLUSTER, splitKeys: ['m'] },
   config: {

@@ -7,8 +7,8 @@ export const mqOrderLostStory = defineStory({
   title: 'Kafka sink: no order across partitions',
   shows:
     'This changefeed dispatches by commit timestamp. That fills all partitions evenly, but scatters each account’s changes across ' +
-'them. Kafka only orders messages within a partition, so a consumer that applies them as it reads overwrites newer balances with ' +
-'older ones. Dispatching by primary key (partition=index-value) prevents this.',
+    'them. Kafka only orders messages within a partition, so a consumer that applies them as it reads overwrites newer balances with ' +
+    'older ones. Dispatching by primary key (partition=index-value) prevents this.',
   seed: 5,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,

@@ -14,9 +14,9 @@ export const nemesisTikvStory = defineStory({
   title: 'Playground: TiKV and CDC',
   shows:
     'Raw operations and transactions run on four stores. Sweep it with --nemesis: each seed injects random splits, merges, moves, ' +
-'crashes, partitions and stalls, and then heals the faults. In the end, the clusters must match, with no money lost. The ' +
-'downstream cluster rejects writes from a capture that has lost its lease (R-FENCE). TiKV-CDC has no such rule, and would fail on ' +
-'some seeds.',
+    'crashes, partitions and stalls, and then heals the faults. In the end, the clusters must match, with no money lost. The ' +
+    'downstream cluster rejects writes from a capture that has lost its lease (R-FENCE). TiKV-CDC has no such rule, and would fail on ' +
+    'some seeds.',
   cluster: {
     azs: FOUR_ZONES,
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],
@@ -69,14 +69,14 @@ export const nemesisTikvStory = defineStory({
     {
       id: 'flowing',
       on: { kind: 'client.acked', nth: 100 },
-      caption:
-        'A hundred operations have completed. Split a Region, or move a replica to the fourth store.',
+      caption: 'A hundred operations have completed. Split a Region, or move a replica to the fourth store.',
       tryNext: 'splitRegion region=2',
     },
     {
       id: 'finished',
       on: { kind: 'workload.finished', nth: 1 },
-      caption: 'The workload has finished. Whatever faults occurred, every change must now reach the downstream cluster.',
+      caption:
+        'The workload has finished. Whatever faults occurred, every change must now reach the downstream cluster.',
     },
   ],
   untilUs: 60 * US_PER_S,

@@ -8,9 +8,9 @@ export const staleObserveIdStory = defineStory({
   title: 'Stale events from an earlier subscription',
   shows:
     'The CDC endpoint of store 1 falls behind. Meanwhile, the capture unsubscribes and resubscribes, and events with the old observe ' +
-'ID queue up behind both requests. The last of those events are locks whose commits are never observed. The endpoint drops them ' +
-'(R-OBSERVE-ID), because the new snapshot is authoritative. Otherwise it would track those locks indefinitely, and the Region’s ' +
-'resolved ts would never advance.',
+    'ID queue up behind both requests. The last of those events are locks whose commits are never observed. The endpoint drops them ' +
+    '(R-OBSERVE-ID), because the new snapshot is authoritative. Otherwise it would track those locks indefinitely, and the Region’s ' +
+    'resolved ts would never advance.',
   seed: 3,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,

@@ -19,9 +19,9 @@ export const oldTermEntryStory = scriptedStory({
   title: 'Raft’s Figure 8: an entry from an earlier term',
   shows:
     'Figure 8 of the Raft paper, on three stores. Store 1 is reelected and replicates entries from its earlier term to store 2, which ' +
-'makes a majority. But store 3 has a newer entry at the same index, and can still win an election and overwrite them. So a leader ' +
-'only commits entries from its own term by counting replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only ' +
-'one is in flight at a time.',
+    'makes a majority. But store 3 has a newer entry at the same index, and can still win an election and overwrite them. So a leader ' +
+    'only commits entries from its own term by counting replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only ' +
+    'one is in flight at a time.',
   config: {
     ...STORY_CONFIG,
     raft: { ...STORY_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
@@ -53,7 +53,11 @@ export const oldTermEntryStory = scriptedStory({
   ],
   untilUs: atSeconds(12.5),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region has replicas on three stores. Store 1 is the leader.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'One Region has replicas on three stores. Store 1 is the leader.',
+    },
     DELAYED_TRANSFER_CAPTION,
     {
       id: 'alone',
@@ -66,7 +70,7 @@ export const oldTermEntryStory = scriptedStory({
       on: { kind: 'raft.persisted', nth: 3, region: 1, process: 'store-3' },
       caption:
         'The delayed message makes store 3 campaign, and store 2 elects it. Store 3 appends an entry at the index of the first of the six ' +
-'writes, but is isolated before replicating it.',
+        'writes, but is isolated before replicating it.',
     },
     {
       id: 'back',

@@ -8,8 +8,8 @@ export const duplicateKeyBatchStory = defineStory({
   title: 'A batch writes the same key twice',
   shows:
     'All key-value pairs in a batch share one timestamp. If a batch contains a key twice, the store keeps the later value. The capture ' +
-'receives both, so its sorter must keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the ' +
-'downstream cluster keeps the wrong value.',
+    'receives both, so its sorter must keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the ' +
+    'downstream cluster keeps the wrong value.',
   cluster: CDC_CLUSTER,
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [mixedTraffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],

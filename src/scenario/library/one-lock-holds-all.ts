@@ -7,8 +7,8 @@ export const oneLockHoldsAllStory = defineStory({
   title: 'One write blocks the resolved ts of a whole store',
   shows:
     'A write’s memory lock blocks the resolved ts of the whole store. Store 1 proposes a write to Region 4, stops applying that ' +
-'Region’s log, and loses its leadership. The lock remains, so the resolved ts of the unrelated Region 1 stops advancing. Real TiKV ' +
-'behaves the same way.',
+    'Region’s log, and loses its leadership. The lock remains, so the resolved ts of the unrelated Region 1 stops advancing. Real TiKV ' +
+    'behaves the same way.',
   seed: 12,
   cluster: { ...CDC_CLUSTER, splitKeys: ['g', 'm', 's'] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,
@@ -26,7 +26,11 @@ export const oneLockHoldsAllStory = defineStory({
     { at: 8 * US_PER_S, do: 'heal', id: 'slow-apply' },
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'There are four Regions. Store 1 is the leader of Regions 1 and 4.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'There are four Regions. Store 1 is the leader of Regions 1 and 4.',
+    },
     {
       id: 'stuck',
       on: { kind: 'raw.proposed', nth: 1 },
@@ -42,7 +46,8 @@ export const oneLockHoldsAllStory = defineStory({
     {
       id: 'healed',
       on: { at: 8 * US_PER_S },
-      caption: 'Store 1 applies the write and releases the lock. The resolved ts of all its Regions advances immediately.',
+      caption:
+        'Store 1 applies the write and releases the lock. The resolved ts of all its Regions advances immediately.',
     },
   ],
   untilUs: 10 * US_PER_S,

@@ -11,8 +11,8 @@ export const oneWriteStory = scriptedStory({
   title: 'One write, three replicas',
   shows:
     'A write is durable once any two of the three disks have it, and the leader’s disk does not have to be one of them ' +
-'(max-apply-unpersisted-log-limit in TiKV). Without R-ACK-AFTER-PERSIST, the write is acknowledged while only one disk has it, and ' +
-'a power failure loses it.',
+    '(max-apply-unpersisted-log-limit in TiKV). Without R-ACK-AFTER-PERSIST, the write is acknowledged while only one disk has it, and ' +
+    'a power failure loses it.',
   seed: 8,
   cluster: { splitKeys: [] },
   workload: [],
@@ -61,17 +61,20 @@ export const oneWriteStory = scriptedStory({
     {
       id: 'leader',
       on: { at: atSeconds(2.1) },
-      caption: 'The leader’s own disk stalls, but a=3 is still acknowledged: any two of the three disks are enough.',
+      caption:
+        'The leader’s own disk stalls, but a=3 is still acknowledged: any two of the three disks are enough.',
     },
     {
       id: 'two',
       on: { at: atSeconds(3) },
-      caption: 'Two disks stall, and the client writes a=4. Only one disk can persist it, so the client waits.',
+      caption:
+        'Two disks stall, and the client writes a=4. Only one disk can persist it, so the client waits.',
     },
     {
       id: 'dark',
       on: { at: atSeconds(3.4) },
-      caption: 'The power fails, and data that was only in memory is lost. The write a=4 was never acknowledged.',
+      caption:
+        'The power fails, and data that was only in memory is lost. The write a=4 was never acknowledged.',
     },
     {
       id: 'again',

@@ -8,8 +8,8 @@ export const ownerSwitchStory = defineStory({
   title: 'An owner change while a span is moving',
   shows:
     'A span moves from capture C to B. C has been told to stop, but its last writes are still in flight on a slow link. Then the owner ' +
-'resigns, and the new owner finds C stopping and B prepared. It must wait until C has finished. If it promoted B immediately, old ' +
-'writes from C would overwrite newer ones.',
+    'resigns, and the new owner finds C stopping and B prepared. It must wait until C has finished. If it promoted B immediately, old ' +
+    'writes from C would overwrite newer ones.',
   seed: 17,
   cluster: {
     ...CDC_CLUSTER,

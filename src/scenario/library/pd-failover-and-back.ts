@@ -9,8 +9,8 @@ export const pdFailoverAndBackStory = timestampStory({
   title: 'PD fails over and back',
   shows:
     'PD has three members. Its leader resigns, another member allocates timestamps for two seconds, and then the first is reelected. ' +
-'It must clear its old state (R-TSO-CLEAR), and must read and raise the saved upper bound before it allocates any timestamps ' +
-'(R-TSO-SYNC-FIRST).',
+    'It must clear its old state (R-TSO-CLEAR), and must read and raise the saved upper bound before it allocates any timestamps ' +
+    '(R-TSO-SYNC-FIRST).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   untilUs: ms(7_000),

@@ -10,8 +10,8 @@ export const pdLateSaveStory = timestampStory({
   title: 'A delayed write from a former PD leader',
   shows:
     'The link from the PD leader to etcd is so slow that its lease expires while it is saving a timestamp upper bound. By the time ' +
-'that write arrives, another member is the leader and has saved a higher bound. etcd must reject the write, because the sender no ' +
-'longer holds the leader key (R-TSO-SAVE-GUARDED).',
+    'that write arrives, another member is the leader and has saved a higher bound. etcd must reject the write, because the sender no ' +
+    'longer holds the leader key (R-TSO-SAVE-GUARDED).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   config: {

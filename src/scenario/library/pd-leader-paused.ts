@@ -10,7 +10,7 @@ export const pdLeaderPausedStory = timestampStory({
   title: 'A PD leader is paused past its lease',
   shows:
     'The PD leader is paused for longer than its lease, and another member is elected. When the old leader resumes, it has a backlog ' +
-'of requests. It must check its lease before responding to them (R-TSO-POSTCHECK).',
+    'of requests. It must check its lease before responding to them (R-TSO-POSTCHECK).',
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   config: withProductionKeepalive(TIMESTAMP_STORY_CONFIG),
   workload: [MIXED],
@@ -34,7 +34,8 @@ export const pdLeaderPausedStory = timestampStory({
     {
       id: 'beat-4',
       on: { kind: 'process.resumed', nth: 1 },
-      caption: 'pd-1 resumes and finds that its lease has expired. It steps down without allocating any timestamps.',
+      caption:
+        'pd-1 resumes and finds that its lease has expired. It steps down without allocating any timestamps.',
     },
   ],
 });

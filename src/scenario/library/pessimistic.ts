@@ -38,7 +38,8 @@ export const txnFollowStory = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'The accounts are rows in three Regions. The transaction “pay” is about to move 7 from account 2 to account 5.',
+      caption:
+        'The accounts are rows in three Regions. The transaction “pay” is about to move 7 from account 2 to account 5.',
     },
     {
       id: 'locked',
@@ -78,7 +79,8 @@ export const txnFollowStory = defineStory({
     {
       id: 'one-phase',
       on: { kind: 'txn.committed', nth: 4, process: SCRIPTED_CLIENT },
-      caption: '“tip” stays within one Region. A single log entry commits it, so no lock ever blocks the resolved ts.',
+      caption:
+        '“tip” stays within one Region. A single log entry commits it, so no lock ever blocks the resolved ts.',
     },
     {
       id: 'drained',
@@ -93,7 +95,7 @@ export const txnDeadlockStory = defineStory({
   title: 'Two transfers deadlock',
   shows:
     'Two transactions each lock one account, and then request the other’s. The deadlock detector, which runs on the first Region’s ' +
-'leader, fails the request that closes the cycle.',
+    'leader, fails the request that closes the cycle.',
   ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(4),
   commands: [
@@ -146,7 +148,7 @@ export const txnFairQueueStory = defineStory({
   title: 'Fair locking on a hot row',
   shows:
     'With fair locking, a released lock goes to the oldest waiting transaction, and the others stay queued. Then eight threads contend ' +
-'for four rows. “What if?” runs the same workload without fair locking.',
+    'for four rows. “What if?” runs the same workload without fair locking.',
   ...SHARED_STORY_FIELDS,
   cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
   workload: [
@@ -165,7 +167,11 @@ export const txnFairQueueStory = defineStory({
     txnCommitCommand(3.5, 'younger'),
   ],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: '“holder” will lock account 5, and two more transactions will request it.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: '“holder” will lock account 5, and two more transactions will request it.',
+    },
     {
       id: 'waits',
       on: { kind: 'txn.waits', nth: 1, region: 2 },
@@ -299,7 +305,7 @@ export const txnLockLostStory = defineStory({
   title: 'A crash loses locks, but no money',
   shows:
     'A store crashes with two pessimistic locks in its memory. The first row is not modified in the meantime, so its transaction still ' +
-'commits. The second row is, so its transaction fails with PessimisticLockNotFound.',
+    'commits. The second row is, so its transaction fails with PessimisticLockNotFound.',
   ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(7),
   commands: [

@@ -11,7 +11,8 @@ export const rawkvPipelineStory = rawkvTestCaseStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'Each thread writes v to each of its keys, then v + 1. The changefeed is running from the start.',
+      caption:
+        'Each thread writes v to each of its keys, then v + 1. The changefeed is running from the start.',
     },
     {
       id: 'initialized',

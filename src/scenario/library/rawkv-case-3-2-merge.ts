@@ -13,7 +13,7 @@ export const mergesUnderLoadStory = rawkvTestCaseStory({
   title: 'RawKV case 3.2: merges under load',
   shows:
     'Adjacent Regions are merged while every key is written twice, and split again so that there is always something to merge. The ' +
-'surviving leader must not use stale timestamps.',
+    'surviving leader must not use stale timestamps.',
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGION_SPLIT_KEYS },
   // With more keys, the workload lasts long enough for several merges even at the small default size.
   workload: [{ ...RAWKV_CASE_WORKLOAD, keys: 40 }],

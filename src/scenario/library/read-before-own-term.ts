@@ -7,7 +7,7 @@ export const readBeforeOwnTermStory = scriptedStory({
   title: 'A new leader must commit before it serves reads',
   shows:
     'Store 1 commits a write with store 3, acknowledges it, and transfers leadership before store 3 learns of the commit. Store 3 has ' +
-'the entry, but an older commit index. It cannot serve reads until an entry from its own term is committed (R-READ-OWN-TERM).',
+    'the entry, but an older commit index. It cannot serve reads until an entry from its own term is committed (R-READ-OWN-TERM).',
   workload: [],
   cluster: { splitKeys: [] },
   commands: [
@@ -30,7 +30,11 @@ export const readBeforeOwnTermStory = scriptedStory({
   ],
   untilUs: atSeconds(5),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'One Region has replicas on three stores. Store 1 is the leader.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'One Region has replicas on three stores. Store 1 is the leader.',
+    },
     {
       id: 'late',
       on: { kind: 'fault.began', nth: 2 },

@@ -91,8 +91,8 @@ const threeWays = defineStory({
   title: 'Three ways to read from a remote zone',
   shows:
     'PD and all leaders are in AZ 1, and three readers are 30 ms away in AZ 3. A follower read must get a read index from the leader ' +
-'first, so it is as slow as a leader read. But the data stays within the zone, so it costs far less. Only a stale read is served ' +
-'locally, and is fast.',
+    'first, so it is as slow as a leader read. But the data stays within the zone, so it costs far less. Only a stale read is served ' +
+    'locally, and is fast.',
   untilUs: 10 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: STORY_CONFIG,
@@ -137,8 +137,8 @@ const followerWaits = defineStory({
   title: 'What a follower read waits for',
   shows:
     'A follower read must be as fresh as a leader read, so the follower first applies its log up to the leader’s read index ' +
-'(R-REPLICA-APPLIED). Async commit requires more: the leader raises its max ts for the read (R-REPLICA-MAX-TS), and checks for ' +
-'locks that are not in the log yet (R-REPLICA-LOCKS). Only the current leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
+    '(R-REPLICA-APPLIED). Async commit requires more: the leader raises its max ts for the read (R-REPLICA-MAX-TS), and checks for ' +
+    'locks that are not in the log yet (R-REPLICA-LOCKS). Only the current leader can do that (R-REPLICA-LOCKS-AT-LEADER).',
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: DISTANT_CLUSTER,
@@ -225,8 +225,8 @@ const zoneCut = defineStory({
   title: 'What can an isolated zone still read?',
   shows:
     'Reading the latest data requires PD and a leader, so those reads fail as soon as the zone is isolated. Stale reads as of 5 s ago ' +
-'continue until the zone’s safe ts is 5 s old. When the partition heals, the zone’s store is slow to catch up. It does not advance ' +
-'its safe ts until it has the data (R-SAFE-TS-INDEX), or serve reads above the old safe ts (R-STALE-SAFE-TS).',
+    'continue until the zone’s safe ts is 5 s old. When the partition heals, the zone’s store is slow to catch up. It does not advance ' +
+    'its safe ts until it has the data (R-SAFE-TS-INDEX), or serve reads above the old safe ts (R-STALE-SAFE-TS).',
   untilUs: 16 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
   config: STORY_CONFIG,
@@ -281,8 +281,8 @@ const lockHoldsSafeTs = defineStory({
   title: 'One lock sends all stale reads to the leader',
   shows:
     'A client crashes and leaves one lock in Region 2. The whole Region’s safe ts stays below that lock, so stale reads of other ' +
-'accounts soon fall back to the leader, and their latency and traffic cost jump. A new leader must find the lock before it ' +
-'advances the safe ts (R-SAFE-TS-LOCKS).',
+    'accounts soon fall back to the leader, and their latency and traffic cost jump. A new leader must find the lock before it ' +
+    'advances the safe ts (R-SAFE-TS-LOCKS).',
   untilUs: 10 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
   config: STORY_CONFIG,
@@ -319,7 +319,8 @@ const lockHoldsSafeTs = defineStory({
     {
       id: 'moved',
       on: { at: 5 * US_PER_S },
-      caption: 'Store 1 becomes leader of Region 2. It scans the locks first, so the safe ts does not advance.',
+      caption:
+        'Store 1 becomes leader of Region 2. It scans the locks first, so the safe ts does not advance.',
     },
     {
       id: 'resolved',
@@ -336,8 +337,8 @@ const throughMerge = defineStory({
   title: 'The safe ts through merges and a split',
   shows:
     'A safe ts covers a key range, so it must change when the range does. A merged Region takes the lower of the two ' +
-'(R-SAFE-TS-MERGE-MIN), and a newly split Region starts without one. The source of a merge stops advancing its safe ts as soon as ' +
-'PrepareMerge commits, because the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
+    '(R-SAFE-TS-MERGE-MIN), and a newly split Region starts without one. The source of a merge stops advancing its safe ts as soon as ' +
+    'PrepareMerge commits, because the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
   untilUs: 14 * US_PER_S,
   cluster: { ...DISTANT_CLUSTER, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 3 },
   config: STORY_CONFIG,
@@ -376,8 +377,7 @@ const throughMerge = defineStory({
     {
       id: 'dead',
       on: { kind: 'process.crashed', nth: 1 },
-      caption:
-        'A client crashes, leaving a lock that blocks Region 2’s safe ts. Region 1’s keeps advancing.',
+      caption: 'A client crashes, leaving a lock that blocks Region 2’s safe ts. Region 1’s keeps advancing.',
     },
     {
       id: 'merged',
@@ -399,7 +399,8 @@ const throughMerge = defineStory({
     {
       id: 'caught-up',
       on: { at: 12 * US_PER_S },
-      caption: 'Stores 1 and 3 catch up. Neither let its safe ts pass a write that it was missing. Now break it.',
+      caption:
+        'Stores 1 and 3 catch up. Neither let its safe ts pass a write that it was missing. Now break it.',
     },
   ],
   rate: 0.6,
@@ -410,8 +411,8 @@ const tooOld = defineStory({
   title: 'A stale read below the GC safe point',
   shows:
     'Old versions are kept for 2 s here, and for ten minutes in a real cluster. A reader requests data as of 5 s ago. The store cannot ' +
-'distinguish a garbage-collected version from one that never existed, so the client compares its timestamp with the GC safe point, ' +
-'and fails with error 9006 (R-STALE-GC). Without the rule, accounts are missing from the result.',
+    'distinguish a garbage-collected version from one that never existed, so the client compares its timestamp with the GC safe point, ' +
+    'and fails with error 9006 (R-STALE-GC). Without the rule, accounts are missing from the result.',
   untilUs: 9 * US_PER_S,
   cluster: DISTANT_CLUSTER,
   config: {
@@ -426,7 +427,8 @@ const tooOld = defineStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'A reader in AZ 3 reads as of 1.5 s ago. Versions are kept for 2 s after they are overwritten.',
+      caption:
+        'A reader in AZ 3 reads as of 1.5 s ago. Versions are kept for 2 s after they are overwritten.',
     },
     {
       id: 'collected',

@@ -62,7 +62,7 @@ export const resolvedTsStory = defineStory({
       on: { at: 7 * US_PER_S },
       caption:
         'Rows from the other Regions wait in the sorter: sending them would give the downstream a state that never existed. The lag grows ' +
-'because Region 2 is blocking the changefeed.',
+        'because Region 2 is blocking the changefeed.',
       tryNext: 'heal id=slow-apply',
     },
     {
@@ -70,7 +70,7 @@ export const resolvedTsStory = defineStory({
       on: { kind: 'fault.healed', nth: 1 },
       caption:
         'Store 2 resumes, and the waiting rows are sent in order. The resolved ts marks what is complete, and the checkpoint what is ' +
-'replicated. A disaster would lose everything newer.',
+        'replicated. A disaster would lose everything newer.',
       tryNext: 'kill process=store-2',
     },
   ],

@@ -8,8 +8,8 @@ export const resolvedTsBeforeInitStory = defineStory({
   title: 'No resolved ts before the scan is complete',
   shows:
     'A changefeed’s start ts predates the existing data, and its scan is slow. A resolved ts guarantees that no older row will follow, ' +
-'so none may be sent before INITIALIZED (R-NO-RTS-BEFORE-INIT). Otherwise the checkpoint overtakes the scan, and after a capture ' +
-'failure, the next capture skips rows that were never ' +
+    'so none may be sent before INITIALIZED (R-NO-RTS-BEFORE-INIT). Otherwise the checkpoint overtakes the scan, and after a capture ' +
+    'failure, the next capture skips rows that were never ' +
     'sent.',
   seed: 3,
   cluster: {
@@ -38,8 +38,7 @@ export const resolvedTsBeforeInitStory = defineStory({
     {
       id: 'initialized',
       on: { kind: 'cdc.initialized', nth: 1 },
-      caption:
-        'Capture B has rescanned everything from the beginning. Only now can the resolved ts advance.',
+      caption: 'Capture B has rescanned everything from the beginning. Only now can the resolved ts advance.',
     },
   ],
   untilUs: 14 * US_PER_S,

@@ -24,8 +24,8 @@ export const resolvedTsLockFreeStory = defineStory({
   title: 'Resolved ts without a lock per write',
   shows:
     'Store 1 takes a memory lock for each RawKV write, as TiKV does. Store 2 does not: it assigns a write’s timestamp when proposing ' +
-'it, so the first unapplied write in a Region’s log is the oldest. One write gets stuck on each store. The lock blocks every ' +
-'Region on store 1, while on store 2 only the write’s own Region is blocked.',
+    'it, so the first unapplied write in a Region’s log is the oldest. One write gets stuck on each store. The lock blocks every ' +
+    'Region on store 1, while on store 2 only the write’s own Region is blocked.',
   seed: 12,
   cluster: {
     ...CDC_CLUSTER,

@@ -8,7 +8,7 @@ export const silentStoreStory = defineStory({
   title: 'One unresponsive store does not delay the resolved ts',
   shows:
     'Store 3 hangs and does not respond to CheckLeader. Two of three stores are a quorum, so each round ends as soon as they respond. ' +
-'Older TiKV versions waited for every store, so one unresponsive store delayed every resolved ts by the 5-second timeout.',
+    'Older TiKV versions waited for every store, so one unresponsive store delayed every resolved ts by the 5-second timeout.',
   seed: 6,
   cluster: CDC_CLUSTER,
   config: withProductionKeepalive({
@@ -18,11 +18,16 @@ export const silentStoreStory = defineStory({
   workload: [mixedTraffic({ endAtUs: 12 * US_PER_S })],
   commands: [{ at: 2 * US_PER_S, do: 'pause', process: 'store-3' }],
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'The Region has replicas on three stores. Store 1 is the leader.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'The Region has replicas on three stores. Store 1 is the leader.',
+    },
     {
       id: 'silent',
       on: { at: 2 * US_PER_S },
-      caption: 'Store 3 hangs. The other two are a quorum, so writes continue and the resolved ts keeps advancing.',
+      caption:
+        'Store 3 hangs. The other two are a quorum, so writes continue and the resolved ts keeps advancing.',
     },
     {
       id: 'later',

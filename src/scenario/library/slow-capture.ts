@@ -8,8 +8,8 @@ export const slowCaptureStory = defineStory({
   title: 'A hung capture exhausts a store’s memory quota',
   shows:
     'The capture hangs for two seconds while writes continue. Its events are buffered in the stores’ memory, which has a small quota. ' +
-'When the quota is exhausted, the store ends the subscription with Congested and drops the events. The capture resubscribes and ' +
-'scans what it missed. Nothing is lost, and memory stays ' +
+    'When the quota is exhausted, the store ends the subscription with Congested and drops the events. The capture resubscribes and ' +
+    'scans what it missed. Nothing is lost, and memory stays ' +
     'bounded.',
   seed: 10,
   cluster: CDC_CLUSTER,

@@ -7,7 +7,7 @@ export const slowDiskEvictedStory = scriptedStory({
   title: 'PD evicts leaders from a slow store',
   shows:
     'Store 1’s disk hangs, so its leaders cannot apply writes. The store’s slow score rises. At 100, PD evicts its leaders, and does ' +
-'not move any back until the store has been healthy for a long time.',
+    'not move any back until the store has been healthy for a long time.',
   config: {
     ...STORY_CONFIG,
     pd: { ...STORY_CONFIG.pd, schedulers: ['evict-slow-store', 'joint-state-checker'] },
@@ -26,7 +26,11 @@ export const slowDiskEvictedStory = scriptedStory({
   workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(7) }],
   untilUs: atSeconds(8),
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Four Regions run on three stores. Store 1 is the leader of two of them.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Four Regions run on three stores. Store 1 is the leader of two of them.',
+    },
     {
       id: 'hangs',
       on: { kind: 'fault.began', nth: 1 },

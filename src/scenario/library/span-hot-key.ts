@@ -10,8 +10,8 @@ export const spanHotKeyStory = defineStory({
   title: 'Splitting spans to spread a hot range',
   shows:
     'Nearly all writes go to three of 17 Regions. With a single span, one capture handles the whole key space. When spans are split by ' +
-'Region count, two captures still do most of the work. When they are split by written keys, all three share the load. If a single ' +
-'Region is too hot, an operator can specify a split key.',
+    'Region count, two captures still do most of the work. When they are split by written keys, all three share the load. If a single ' +
+    'Region is too hot, an operator can specify a split key.',
   seed: 4,
   cluster: {
     ...CDC_CLUSTER,
@@ -67,7 +67,8 @@ export const spanHotKeyStory = defineStory({
     {
       id: 'writes',
       on: { at: 8 * US_PER_S },
-      caption: 'Splitting by written keys groups the cold Regions into a few spans, and gives each hot one its own.',
+      caption:
+        'Splitting by written keys groups the cold Regions into a few spans, and gives each hot one its own.',
     },
     {
       id: 'by-hand',

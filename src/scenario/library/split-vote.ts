@@ -9,7 +9,7 @@ export const splitVoteStory = scriptedStory({
   title: 'A split vote',
   shows:
     'The leader crashes, and its two followers time out almost simultaneously. Each votes for itself before it hears from the other, ' +
-'so no leader is elected in that term. Both pick new random timeouts, and the first to time out wins the next term.',
+    'so no leader is elected in that term. Both pick new random timeouts, and the first to time out wins the next term.',
   seed: 7,
   cluster: { splitKeys: [] },
   workload: [],
@@ -37,7 +37,8 @@ export const splitVoteStory = scriptedStory({
     {
       id: 'ask',
       on: { at: atSeconds(2.65) },
-      caption: 'Both followers have timed out. Their pre-vote requests cross in flight, and both are granted.',
+      caption:
+        'Both followers have timed out. Their pre-vote requests cross in flight, and both are granted.',
     },
     {
       id: 'split',
@@ -48,7 +49,8 @@ export const splitVoteStory = scriptedStory({
     {
       id: 'again',
       on: { at: atSeconds(4.15) },
-      caption: 'Both have picked a new random timeout. This time store 2 times out well before store 3, and campaigns alone.',
+      caption:
+        'Both have picked a new random timeout. This time store 2 times out well before store 3, and campaigns alone.',
     },
     {
       id: 'elected',

@@ -7,8 +7,8 @@ export const sqlSinkStory = defineStory({
   title: 'MySQL sink: a wrong sum during replay',
   shows:
     'Each bank transfer reaches a SQL database as one transaction, so the total balance is correct there too. Then the writing capture ' +
-'is killed. The next one resumes from the checkpoint and overwrites newer balances with older ones. The total is wrong until the ' +
-'replay passes the previous capture’s last ' +
+    'is killed. The next one resumes from the checkpoint and overwrites newer balances with older ones. The total is wrong until the ' +
+    'replay passes the previous capture’s last ' +
     'write.',
   seed: 5,
   untilUs: 30 * US_PER_S,

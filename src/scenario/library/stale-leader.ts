@@ -8,8 +8,8 @@ export const staleLeaderStory = defineStory({
   title: 'A stale leader must not publish a resolved ts',
   shows:
     'Store 1 is partitioned from the other stores and the clients, but can still reach PD and its capture. The others elect a new ' +
-'leader and keep accepting writes. Store 1 gets new timestamps, but must confirm its leadership with a quorum before it publishes ' +
-'one as the resolved ts. Check-quorum is disabled, so it never steps down on its own.',
+    'leader and keep accepting writes. Store 1 gets new timestamps, but must confirm its leadership with a quorum before it publishes ' +
+    'one as the resolved ts. Check-quorum is disabled, so it never steps down on its own.',
   seed: 2,
   cluster: CDC_CLUSTER,
   config: {

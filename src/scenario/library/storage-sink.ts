@@ -10,8 +10,8 @@ export const storageSinkStory = defineStory({
   title: 'S3 sink: files in object storage',
   shows:
     'A changefeed writes bank data to object storage: a data file every two seconds, the table’s schema, an index that points to the ' +
-'latest file, and the checkpoint. The writing capture is killed just after a flush. The next one reads the index and continues ' +
-'with the next file number, so no file is ' +
+    'latest file, and the checkpoint. The writing capture is killed just after a flush. The next one reads the index and continues ' +
+    'with the next file number, so no file is ' +
     'overwritten.',
   seed: 9,
   untilUs: 30 * US_PER_S,

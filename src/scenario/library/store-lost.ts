@@ -7,7 +7,7 @@ export const storeLostStory = scriptedStory({
   title: 'A store is lost and PD repairs the cluster',
   shows:
     'Store 3 fails permanently. The other stores elect new leaders. After max-store-down-time (4 s here, 30 minutes in production), PD ' +
-'rebuilds each lost replica on another store: it adds a learner, then promotes it through joint consensus.',
+    'rebuilds each lost replica on another store: it adds a learner, then promotes it through joint consensus.',
   config: {
     ...STORY_CONFIG,
     pd: {

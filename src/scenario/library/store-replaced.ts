@@ -6,7 +6,7 @@ export const storeReplacedStory = scriptedStory({
   title: 'A store is replaced while clients write',
   shows:
     'A new store is added in store 2’s zone, and store 2 is then decommissioned. PD moves every replica before it removes the old ' +
-'store, so no Region is ever under-replicated and no write fails.',
+    'store, so no Region is ever under-replicated and no write fails.',
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [
     { at: atSeconds(1.5), do: 'addStore', az: 'az-2' },

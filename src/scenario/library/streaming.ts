@@ -94,7 +94,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'One slow view blocks all the others',
     shows:
       'Five views in one database commit together. The join view “alike” becomes slow, and barriers queue in front of it. The other four ' +
-'process each barrier immediately, but still cannot publish. Each stale view shows what is blocking it.',
+      'process each barrier immediately, but still cannot publish. Each stale view shows what is blocking it.',
     untilUs: seconds(18),
     commands: [
       { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_ROW_US },
@@ -131,8 +131,8 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'Global and partial checkpoints',
     shows:
       'Two streaming clusters read the same topic and have the same views. One commits all views together, and the other commits each ' +
-'view separately. The same view becomes slow in both. Partial checkpoints keep the other views fresh, at the cost of retaining a ' +
-'change log.',
+      'view separately. The same view becomes slow in both. Partial checkpoints keep the other views fresh, at the cost of retaining a ' +
+      'change log.',
     untilUs: seconds(20),
     commands: [
       { at: seconds(3), do: 'slowView', view: 'alike', rowUs: SLOW_ROW_US },
@@ -216,7 +216,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'Failure isolation between two databases',
     shows:
       'Each database has its own checkpoints, as in RisingWave. A compute node that runs a view in the database “bank” crashes, and ' +
-'“audit” continues. Then isolation is disabled, and the same failure stops both.',
+      '“audit” continues. Then isolation is disabled, and the same failure stops both.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(3.5), do: 'kill', process: 'mv-compute-2' },
@@ -258,8 +258,8 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'Backfilling a new view',
     shows:
       'A view is created while the others are running. It backfills from a snapshot and then from the log, with its own checkpoints, so ' +
-'it does not block other views. At first it is too slow to ever catch up, and reports that. Once it is faster, it joins its ' +
-'database’s checkpoints. RisingWave 3.0 differs: there, a view that reads the log slowly backpressures its upstream.',
+      'it does not block other views. At first it is too slow to ever catch up, and reports that. Once it is faster, it joins its ' +
+      'database’s checkpoints. RisingWave 3.0 differs: there, a view that reads the log slowly backpressures its upstream.',
     untilUs: seconds(25),
     commands: [
       sql(2.5, `CREATE MATERIALIZED VIEW alike WITH (node = 2, row_cost = '130ms') AS ${alike.sql}`),
@@ -341,8 +341,8 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'Which epoch does a query read?',
     shows:
       'With partial checkpoints, each view has its own epoch, so a query must choose one. The same join of a fresh view and a stale view ' +
-'runs under several policies. The result is consistent but old, fresh but wrong, or delayed. Each result shows which epoch it ' +
-'read, and why.',
+      'runs under several policies. The result is consistent but old, fresh but wrong, or delayed. Each result shows which epoch it ' +
+      'read, and why.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(2), do: 'slowView', view: 'levels', rowUs: 2 * SLOW_ROW_US },
@@ -406,8 +406,8 @@ export const STREAMING_STORIES: readonly Story[] = [
     title: 'A view is down longer than the log retention',
     shows:
       'A view in the database “audit” reads the log of a view in “bank”. “bank” does not wait for other databases, and retains that log ' +
-'for three seconds. The reading view is down for longer than that. It keeps its old rows, reports the reason, and must be ' +
-'recreated.',
+      'for three seconds. The reading view is down for longer than that. It keeps its old rows, reports the reason, and must be ' +
+      'recreated.',
     untilUs: seconds(25),
     commands: [
       { at: seconds(3.5), do: 'kill', process: 'mv-compute-3' },
@@ -425,7 +425,8 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'away',
         on: { at: seconds(3.5) },
-        caption: 'The compute node running “audit.total” crashes. “bank” continues, and the log of “levels” grows.',
+        caption:
+          'The compute node running “audit.total” crashes. “bank” continues, and the log of “levels” grows.',
       },
       {
         id: 'lost',
@@ -441,7 +442,8 @@ export const STREAMING_STORIES: readonly Story[] = [
       {
         id: 'again',
         on: { at: seconds(12) },
-        caption: 'The view is dropped and recreated. It starts from a new snapshot, so it does not need the old log.',
+        caption:
+          'The view is dropped and recreated. It starts from a new snapshot, so it does not need the old log.',
       },
     ],
   }),
@@ -455,8 +457,8 @@ export const STREAMING_STORIES: readonly Story[] = [
       title: 'Barriers: two RPCs or one stream',
       shows:
         'Two streaming clusters have the same views. In one, the meta node keeps a stream open to each compute node. In the other, it ' +
-'makes two RPCs per barrier, InjectBarrier and BarrierComplete, as RisingWave did until 2024. The RPCs take two round trips, and a ' +
-'node cannot report a failure until the next call.',
+        'makes two RPCs per barrier, InjectBarrier and BarrierComplete, as RisingWave did until 2024. The RPCs take two round trips, and a ' +
+        'node cannot report a failure until the next call.',
       untilUs: seconds(12),
       commands: [
         ...farFromMeta('stream'),
@@ -484,7 +486,8 @@ export const STREAMING_STORIES: readonly Story[] = [
         {
           id: 'fails',
           on: { at: seconds(6.7) },
-          caption: 'The actor of “total” fails in both clusters. With the stream, its node reports that immediately.',
+          caption:
+            'The actor of “total” fails in both clusters. With the stream, its node reports that immediately.',
         },
         {
           id: 'asked',

@@ -8,8 +8,8 @@ export const stuckLockStory = defineStory({
   title: 'A capture resolves an abandoned lock',
   shows:
     'A client crashes while holding locks, and those keys are never read again. The locks block their Region’s resolved ts, and ' +
-'therefore the whole changefeed. The capture scans the stalled Region’s locks, checks each primary, and rolls back only expired ' +
-'transactions (R-RESOLVE-STUCK-LOCKS). Without the rule, the resolved ts never advances again.',
+    'therefore the whole changefeed. The capture scans the stalled Region’s locks, checks each primary, and rolls back only expired ' +
+    'transactions (R-RESOLVE-STUCK-LOCKS). Without the rule, the resolved ts never advances again.',
   seed: 4,
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
@@ -70,7 +70,8 @@ export const stuckLockStory = defineStory({
     {
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
-      caption: 'Every raw write has been replicated, and none of the crashed client’s transfers is partially applied.',
+      caption:
+        'Every raw write has been replicated, and none of the crashed client’s transfers is partially applied.',
     },
   ],
   rate: 0.2,

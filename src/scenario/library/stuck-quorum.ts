@@ -8,8 +8,8 @@ export const stuckQuorumStory = defineStory({
   title: 'Writes commit, but the resolved ts is stuck',
   shows:
     'An open issue in TiKV. Region 1 gets a fourth replica while store 2 cannot apply its log, so store 2 stays at the old epoch. ' +
-'Store 3 does not respond to CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the ' +
-'leader, so the resolved ts is stuck. The only symptom is the lag. Transferring the leader to store 3 fixes it.',
+    'Store 3 does not respond to CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the ' +
+    'leader, so the resolved ts is stuck. The only symptom is the lag. Transferring the leader to store 3 fixes it.',
   seed: 11,
   cluster: { ...CDC_CLUSTER, stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,

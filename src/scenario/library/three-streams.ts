@@ -7,8 +7,8 @@ export const threeStreamsStory = defineStory({
   title: 'Three streams, one order',
   shows:
     'A capture reassembles transactions from the streams of three Regions. Its sorter buffers each row until the lowest resolved ts ' +
-'has passed it, so one slow Region delays all of them. TiCDC only keeps a transaction atomic within one table, and only with ' +
-'transaction-atomicity=table, which is set here.',
+    'has passed it, so one slow Region delays all of them. TiCDC only keeps a transaction atomic within one table, and only with ' +
+    'transaction-atomicity=table, which is set here.',
   seed: 5,
   untilUs: 12 * US_PER_S,
   stopWhenDrained: true,
@@ -50,7 +50,8 @@ export const threeStreamsStory = defineStory({
     {
       id: 'late',
       on: { at: 3_600 * US_PER_MS },
-      caption: 'Region 2 is delayed, so only half of some transfers has arrived. They wait above the watermark.',
+      caption:
+        'Region 2 is delayed, so only half of some transfers has arrived. They wait above the watermark.',
     },
     {
       id: 'healed',

@@ -8,7 +8,7 @@ export const txnBankStory = defineStory({
   title: 'Percolator transactions: a bank',
   shows:
     'Six threads transfer money between ten accounts in three Regions, while the Regions split and their leaders move. The balances ' +
-'add up to 1000 in any snapshot of either cluster.',
+    'add up to 1000 in any snapshot of either cluster.',
   seed: 12,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,

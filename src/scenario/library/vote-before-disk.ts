@@ -6,8 +6,8 @@ export const voteBeforeDiskStory = scriptedStory({
   title: 'A vote must be persisted before it is sent',
   shows:
     'Store 1 fails, and store 2 requests store 3’s vote. Store 3’s disk stalls, so it does not respond, even to the pre-vote. Then ' +
-'store 3 loses power. Without R-VOTE-AFTER-PERSIST, it votes for store 2 and later for store 1 in the same term, which results in ' +
-'two leaders.',
+    'store 3 loses power. Without R-VOTE-AFTER-PERSIST, it votes for store 2 and later for store 1 in the same term, which results in ' +
+    'two leaders.',
   commands: [
     { at: atSeconds(3), do: 'fault', id: 'disk', fault: 'stall-disk', with: { process: 'store-3' } },
     { at: atSeconds(3.2), do: 'kill', process: 'store-1' },

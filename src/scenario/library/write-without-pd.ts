@@ -32,7 +32,11 @@ export const writeWithoutPdStory = scriptedStory({
   untilUs: atSeconds(2.6),
   rate: 0.05,
   beats: [
-    { id: 'start', on: { at: 0 }, caption: 'Two Regions run on three stores. PD allocates timestamps in batches.' },
+    {
+      id: 'start',
+      on: { at: 0 },
+      caption: 'Two Regions run on three stores. PD allocates timestamps in batches.',
+    },
     {
       id: 'busy',
       on: { at: atSeconds(1.1) },

@@ -8,7 +8,7 @@ export const wrongRemedyStory = defineStory({
   title: 'The obvious mitigation is the wrong one',
   shows:
     'One capture cannot reach one store, and replication stalls. Restarting the capture does not help, because it runs into the same ' +
-'fault. Evicting the leaders from the healthy store resolves the incident.',
+    'fault. Evicting the leaders from the healthy store resolves the incident.',
   seed: 4,
   cluster: aStoreDiesStory.cluster,
   config: STORY_CONFIG,

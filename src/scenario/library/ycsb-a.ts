@@ -9,7 +9,7 @@ export const ycsbAStory = defineStory({
   title: 'YCSB A: half reads, half updates',
   shows:
     'Sixteen threads read and update 500 records of 1 KB with a Zipfian skew, while a capture replicates every update to the ' +
-'downstream cluster. The page compares p99 latency and cross-AZ traffic with a run without CDC.',
+    'downstream cluster. The page compares p99 latency and cross-AZ traffic with a run without CDC.',
   cluster: { ...THREE_STORES, splitKeys: ['user3', 'user5', 'user7'], changefeeds: [RAWKV_CASE_CHANGEFEED] },
   config: RAWKV_CASE_CONFIG,
   workload: [

@@ -8,9 +8,9 @@ export const zombieWriterStory = defineStory({
   title: 'Fencing a zombie capture',
   shows:
     'Capture A hangs for longer than its lease, with sorted rows in memory. Its span moves to capture B, which writes newer values. ' +
-'Then A resumes and writes its old rows before it learns that its lease has expired. TiKV-CDC has no protection against this, and ' +
-'TiCDC’s owner waits longer before it reassigns a span. Here the downstream cluster rejects an outdated fencing token. Disable ' +
-'R-FENCE to see the damage, or set config.ticdc.fence to leaseWait to use the waiting approach.',
+    'Then A resumes and writes its old rows before it learns that its lease has expired. TiKV-CDC has no protection against this, and ' +
+    'TiCDC’s owner waits longer before it reassigns a span. Here the downstream cluster rejects an outdated fencing token. Disable ' +
+    'R-FENCE to see the damage, or set config.ticdc.fence to leaseWait to use the waiting approach.',
   seed: 14,
   cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
   // Resolved timestamps are rare, so many rows are sorted at once and leave in many batches. When the capture pauses, it still holds most

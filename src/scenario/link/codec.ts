@@ -429,7 +429,7 @@ function escapeParam(text: string): string {
 }
 
 /** Escapes all non-ASCII characters in JSON as \u sequences, so that each character is one byte and no encoding can go wrong. */
-function ascii(json: string): string {
+export function ascii(json: string): string {
   return json.replaceAll(
     /[\u007f-\uffff]/g,
     (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,

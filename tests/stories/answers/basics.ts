@@ -46,7 +46,10 @@ export const election: Oracle = {
 };
 
 export const regions: Oracle = {
-  plays: ['Split 1, Merge 1, Split 1, Split 1, Move a leader 1, Move a leader 1', 'Split 1, Move a leader 1'],
+  plays: [
+    'Split 1, Merge 1, Split 1, Split 1, Transfer leader 1, Transfer leader 1',
+    'Split 1, Transfer leader 1',
+  ],
   claims(trace, figures) {
     const merged = trace.all('region.merge-committed').map(({ source }) => source);
     const leaders = [...new Set(trace.all('region.updated').map(({ region }) => region))]

@@ -5,7 +5,7 @@ import type { Oracle } from './oracle.ts';
 export const rawkvCdc: Oracle = {
   plays: [
     'Write 20, Split 1, Merge 1, Merge 1, Write 1',
-    'Move leader 1, Write 1, Reconnect store 2 1, Move leader 1, Cut off store 2 1, Write 1, Merge 1, Write 1',
+    'Transfer leader 1, Write 1, Reconnect store 2 1, Transfer leader 1, Disconnect store 2 1, Write 1, Merge 1, Write 1',
   ],
   claims(trace, { last, top, gap, region, store }) {
     const writes = trace.all('raw.proposed');

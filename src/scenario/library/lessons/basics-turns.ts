@@ -52,7 +52,8 @@ export const DISK_EXERCISE: Turn = {
     {
       waits:
         'Yes: with {stalled} disks stalled, a={value} **cannot reach a majority**, so the client waits. Free a disk, and watch the count.',
-      stalled: 'With {stalled} of the three disks stalled, **the client** has no write in progress. Now send a write.',
+      stalled:
+        'With {stalled} of the three disks stalled, **the client** has no write in progress. Now send a write.',
       writing:
         'The write a={value} is in flight. Watch **the count**: the leader responds once two disks have it.',
       answered:

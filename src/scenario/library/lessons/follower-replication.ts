@@ -12,7 +12,8 @@ const AGENT_FEEDBACK = defineFeedback(
   {
     'no-majority':
       'With **{down} of 5 stores** down, writes cannot reach a majority. Agents only relay copies, so they cannot help.',
-    electing: 'No store is relaying: the leader chooses the agents, so **the running stores** must first elect one.',
+    electing:
+      'No store is relaying: the leader chooses the agents, so **the running stores** must first elect one.',
     direct:
       'No store is relaying: no other zone has two running stores. So the leader, **store {leader}**, sends every copy itself.',
     agent:
@@ -224,7 +225,8 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
       {
         id: 'price',
         on: triggerAtSeconds(2),
-        caption: 'The trade-off is **one more hop**: the stores behind an agent get each write slightly later.',
+        caption:
+          'The trade-off is **one more hop**: the stores behind an agent get each write slightly later.',
         points: 'ribbons:relayed',
       },
     ],

@@ -70,7 +70,10 @@ export const QUIZ_QUESTIONS = {
     right: 'all',
     options: {
       all: ['All of it', 'Only leaders serve requests, and a split does not move them.'],
-      half: ['Half', 'There are two Regions now. But a split does not move anything, so both leaders are on the same store.'],
+      half: [
+        'Half',
+        'There are two Regions now. But a split does not move anything, so both leaders are on the same store.',
+      ],
       third: [
         'A third',
         'Three stores have the data, but only leaders serve requests, and a split does not move them.',

@@ -189,7 +189,8 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       {
         id: 'passed',
         on: { kind: 'run.drained', nth: 1 },
-        caption: '**96 of 96** keys have the value v + 1, so no second write got an earlier timestamp than the first.',
+        caption:
+          '**96 of 96** keys have the value v + 1, so no second write got an earlier timestamp than the first.',
         points: 'copies:upstream-figure',
       },
       {
@@ -215,7 +216,8 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
       {
         id: 'cost',
         on: triggerAtSeconds(1.6),
-        caption: 'The cost is more traffic between zones, and **replication lag**: the downstream is about a second behind.',
+        caption:
+          'The cost is more traffic between zones, and **replication lag**: the downstream is about a second behind.',
         points: 'stage:lag',
       },
       {

@@ -36,7 +36,7 @@ export const basicsLessonsZh = {
     '终止 store 1',
   ],
   timer: [
-    '宕机不会有通知。但每个 follower 都有一个时长随机的**定时器**，现在不再有心跳来重置它。',
+    '宕机不会有通知。但每个 follower 都有一个时长随机的**选举定时器**，现在不再有心跳来重置它。',
     '等待超时',
   ],
   request: ['store 3 最先超时，成为**候选者（candidate）**。它开始一个编号更大的任期，并请求投票。', '计票'],
@@ -104,7 +104,9 @@ export const basicsLessonsZh = {
   ],
   'kill-stores/dark': ['三个 store 都宕机了，但日志仍在**它们的磁盘**上。重启两个，就能选出 leader。'],
   'kill-stores/alone': ['不能：**store {store}** 只占三分之一，不是多数。它独自既不能当选，也不能提交写入。'],
-  'kill-stores/electing': ['现在没有 leader，但 {running} 个 store 足以选出一个。它们在等**定时器**超时。'],
+  'kill-stores/electing': [
+    '现在没有 leader，但 {running} 个 store 足以选出一个。它们在等**选举定时器**超时。',
+  ],
   'kill-stores/led': [
     '**store {store} 是 leader**，任期为 {term}。三个 store 中有 {running} 个在运行，构成多数，所以可以提交写入。',
   ],

@@ -15,7 +15,7 @@ export const followerReplicationLessonsZh = {
     '发送一次写入',
   ],
   broadcast: [
-    '每次写入都是各 store 日志中的一条。**一条消息**带上这条日志，并注明 agent 的每个邻居需要哪些日志。',
+    '每次写入都是各 store 日志中的一条。**一条消息**带上这条日志，并注明 agent 所在可用区的其他 store 各需要哪些日志。',
     '转发',
   ],
   append: ['agent 把日志 32 写入自己的日志，再**转发**给 store 5。', '重启 store 5'],
@@ -30,7 +30,7 @@ export const followerReplicationLessonsZh = {
     'leader 仍然掌握每个 store 的进度，所以它**直接发给 store 4**，直到该可用区重新有了 agent。',
     '重启 store 3',
   ],
-  'relayed-again': ['store 3 已经追上，并**重新开始转发**。一份计费的副本就够整个可用区使用。'],
+  'relayed-again': ['store 3 已经追上，并**重新开始转发**。一份跨区流量就够整个可用区使用。'],
   'your-turn': [
     '轮到你了：任意终止、重启各个 store。**leader** 不在时，由谁转发？',
     ...[1, 2, 3, 4, 5].flatMap((store) => [`终止 store ${store}`, `重启 store ${store}`]),
@@ -53,7 +53,7 @@ export const followerReplicationLessonsZh = {
     '写入新值',
   ],
   'two-copies': [
-    '我们关闭一条规则：agent 替 store 4 一并确认。于是客户端收到了成功，实际上却**只有两份**日志有这次写入。',
+    '我们关闭一条安全规则：agent 替 store 4 一并确认。于是客户端收到了成功，实际上却**只有两份**日志有这次写入。',
     '切断它们的电源',
   ],
   'new-leader': [
@@ -61,6 +61,6 @@ export const followerReplicationLessonsZh = {
     '读取 key a',
   ],
   lost: ['**一次已确认的写入丢失了。**遵守规则时，每个 store 各自确认：客户端不会过早收到成功，于是重试。'],
-  saving: ['同样的负载运行两次，一次不用 agent，一次使用。跨区流量从四份减到两份，**账单**几乎减半。'],
+  saving: ['同样的负载运行两次，一次不用 agent，一次使用。跨区流量从四份减到两份，**流量费用**几乎减半。'],
   price: ['代价是**多一跳**：agent 后面的 store 会稍晚收到每次写入。'],
 };

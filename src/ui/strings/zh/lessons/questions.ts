@@ -15,9 +15,9 @@ export const lessonQuestionsZh: Record<QuizQuestionId, Pick<QuizQuestion, 'asks'
   leader: {
     asks: '**leader** store 1 即将宕机。客户端的下一次写入要等多久？',
     options: {
-      trip: ['一次往返', '选出新 leader 确实差不多这么快，但要先等某个 follower 的定时器超时。'],
+      trip: ['一次往返', '选出新 leader 确实差不多这么快，但要先等某个 follower 的选举定时器超时。'],
       heartbeat: ['一次心跳', '丢一次心跳可能只是网络延迟，follower 至少要等五个心跳周期。'],
-      timeout: ['大约一秒', '正在等待的这次写入将耗时 1.1 s，大部分时间都在等定时器。'],
+      timeout: ['大约一秒', '正在等待的这次写入将耗时 1.1 s，大部分时间都在等选举超时。'],
       back: ['等到 store 1 恢复', '单机系统只能等待恢复。这里还剩两个副本，可以选出新 leader。'],
     },
   },
@@ -73,7 +73,7 @@ export const lessonQuestionsZh: Record<QuizQuestionId, Pick<QuizQuestion, 'asks'
     },
   },
   disaster: {
-    asks: '**capture B** 即将被切断。如果上游随后被毁，下游会有什么？',
+    asks: '**capture B** 即将被隔离。如果上游随后被毁，下游会有什么？',
     options: {
       same: ['全部数据', '每笔转账都已在两个副本落盘，但两个副本都在上游，而同步是异步的。'],
       older: ['较旧的状态，总额正确', '这需要两个 capture 恰好停在同一笔转账上，但它们的进度各不相同。'],

@@ -1,7 +1,7 @@
 export const rawkvCdcLessonsZh = {
   stores: [
     'TiKV 把 key 存放在称为 **store** 的服务器上。它们的时钟给不带事务的 raw 写入打上时间戳，变更数据捕获（CDC）才能按顺序同步。',
-    '断开 store 2 的链路',
+    '断开 store 2',
   ],
   clocks: [
     '这是混合逻辑时钟（HLC）：毫秒数来自授时服务 PD，再加一个计数。链路断开后，**store 2 的时钟**停住了。',
@@ -51,7 +51,7 @@ export const rawkvCdcLessonsZh = {
     '迁移 leader',
     '分裂',
     '合并',
-    '隔离 store 2',
+    '断开 store 2',
     '恢复 store 2',
   ],
   'your-turn/back': [

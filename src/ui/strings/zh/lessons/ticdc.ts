@@ -25,14 +25,16 @@ export const ticdcLessonsZh = {
     '水位已越过这笔转账，于是它被解码成**修改 id 0 和 8 的 SQL**，完整地发出。现在等待的是后来的两笔。',
     '让 Region 2 变慢',
   ],
-  halves: ['store 2 上的 Region 2 迟到了，拖住了水位。必须如此：有三笔转账还缺**另一半**。'],
+  halves: ['store 2 上的 Region 2 出现延迟，卡住了水位。必须如此：有三笔转账还缺**另一半**。'],
   'no-gate': [
-    '再来一次：**水位**之上有两笔转账。如果 sorter 不等水位，而 Region 2 又迟到了，会怎样？',
+    '再来一次：**水位**之上有两笔转账。如果 sorter 不等水位，而 Region 2 又出现延迟，会怎样？',
     '忽略水位',
   ],
   early: ['**这些行**本该还在这里等待，却提前发出了，其中三行的另一半还没发出。'],
   'wrong-sum': ['转账不会改变 1000 的总额，下游的总额却是 **994**：这个状态从未存在过。'],
-  sinks: ['目的地称为 sink。TiCDC 可以写入**三类 sink**：消息写入 Kafka，文件写入 S3，SQL 事务写入 MySQL。'],
+  sinks: [
+    'sink 负责把变更写入下游。TiCDC 有**三类 sink**：消息写入 Kafka，文件写入 S3，SQL 事务写入 MySQL。',
+  ],
   changefeeds: [
     '一个文件或事务包含多行。每个 sink 由一个称为 changefeed 的任务负责，**同步延迟**即该任务的 checkpoint 落后了多久。',
     '终止 MySQL',

@@ -4,7 +4,7 @@ const PLACED_IN_C = 'span 是随机分配的，脚本先确保中间的 span 在
 
 export const CAPTURE_STORIES_ZH = {
   'capture-joins': {
-    english: '16f81ed9',
+    english: '61726659',
     title: 'capture 扩容与宕机',
     shows:
       '从单节点开始演示高可用。第一个 capture 成为 owner 并同步 6 张表，随后两个节点加入分担。之后一个 capture 和 owner 先后宕机，其余节点每次都从 checkpoint 接管。',
@@ -20,8 +20,8 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'wrong-remedy': {
-    english: 'e76d497c',
-    title: '显而易见的办法是错的',
+    english: '690476aa',
+    title: '显而易见的缓解措施是错的',
     shows:
       '一个 capture 连不上一个 store，同步停止。重启该 capture 只会让它回到同一个故障。把 leader 迁出这个健康的 store，事故才结束。',
     beats: {
@@ -34,7 +34,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'owner-switch': {
-    english: '205d2eeb',
+    english: '22db3f9d',
     title: '迁移途中切换 owner',
     shows:
       '一个 span 正从 capture C 迁往 B。C 已收到停止指令，但最后几笔写入还在慢链路上。此时 owner 退位，新 owner 必须等 C 完全停止。若立即让 B 开始写入，C 的旧数据会覆盖新数据。',
@@ -48,7 +48,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'late-status': {
-    english: '623529dd',
+    english: '5cdba901',
     title: '旧 owner 的 checkpoint 延迟到达',
     shows:
       'owner（capture A）到 etcd 的延迟增加 6 秒，checkpoint 还在途中租约就过期了。capture B 接任并继续推进。延迟的写入是以 owner key 和状态不变为条件的事务（R-OWNER-TXN-GUARD），因此被 etcd 拒绝，否则 checkpoint 会回退。',
@@ -61,7 +61,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'collected-too-early': {
-    english: '9d796ebb',
+    english: '2ac21ac8',
     title: 'GC 必须等待暂停的 changefeed',
     shows:
       'GC 会在 2 秒后清理旧版本和删除标记，而 changefeed 暂停得更久。owner 保证 GC safe point 不超过 checkpoint（R-GC-SAFEPOINT），恢复时才能扫描到所有删除。关闭该规则后，已删除的 key 会永远留在下游。把 config.ticdc.gcTtlUs 设为 2s，保护会先到期，changefeed 报 ErrGCTTLExceeded 并失败。',
@@ -74,7 +74,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'address-reused': {
-    english: '5d60938d',
+    english: '88c97daa',
     title: '新 store 复用旧地址（tiflow#12162）',
     shows:
       'store 1 下线后，同一台机器以 store 5 的身份重新加入。capture 曾连接过该地址，现在必须改用新的 store ID。关闭 R-STORE-ID 后会一直请求 store 1，同步延迟无限增长。',
@@ -86,7 +86,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'both-directions': {
-    english: 'ba844b63',
+    english: 'a14fa451',
     title: '双向复制（tiflow#10925）',
     shows:
       '两个集群各写 5 个账户并互相同步。sink 会标记自己的写入，store 不把带标记的行发给反向 changefeed。关闭 R-BDR-SOURCE 后，重启的 capture 不再加标记，旧余额会回流并覆盖新值。',
@@ -99,7 +99,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'lost-lease': {
-    english: '32e618a1',
+    english: '1d80b374',
     title: 'capture 租约失效',
     shows:
       'capture B 只与 etcd 断连。按本地时钟算租约一过期就必须停止，不能等到 span 被重新分配。关闭 R-SUICIDE 后，会有两个 capture 同时写相同的 key。',
@@ -111,7 +111,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'full-hands': {
-    english: 'd9ccbcb9',
+    english: 'ed66e00',
     title: 'capture 宕机时还有数据未发出',
     shows:
       'capture B 到下游的链路很慢，变更积压在 sink 中。resolved ts 继续推进，但 checkpoint 要等写入完成（R-CKPT-AFTER-FLUSH）。B 宕机后，两者之间的数据随之丢失，所以 capture A 必须从 checkpoint 恢复（R-REDISPATCH-FROM-CKPT）。',
@@ -125,7 +125,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'late-feed': {
-    english: '36e714ce',
+    english: '7f893268',
     title: '新建 changefeed 的增量扫描',
     shows:
       'changefeed 在持续写入时启动，store 1 依次扫描两个 Region，并从快照对应的日志位置开始推送变更（R-SNAPSHOT-ATOMIC），即使 CDC endpoint 积压也不会遗漏。endpoint 严格按序处理，resolved ts 不会越过之前的变更（R-FIFO-ENDPOINT）。',
@@ -152,7 +152,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'zombie-writer': {
-    english: 'cd0296af',
+    english: 'f18addf9',
     title: '用 fencing 拦住僵尸 capture',
     shows:
       'capture A 卡顿超过租约，内存中还有已排序的数据。span 改由 capture B 同步并写入了新值，A 恢复后却先写出旧数据，才发现租约已过期。TiKV-CDC 对此没有防护，TiCDC 的 owner 则会多等一段时间再调度。这里由下游拒绝过期的 fencing token。关闭 R-FENCE 可看到后果，把 config.ticdc.fence 设为 leaseWait 可改用等待方案。',
@@ -164,7 +164,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'one-lock-holds-all': {
-    english: '42603917',
+    english: '25649e6b',
     title: '一次写入卡住整个 store 的 resolved ts',
     shows:
       '内存锁会阻止整个 store 的 resolved ts 推进。store 1 向 Region 4 propose 写入后停止 apply，随后 leader 被迁走。锁没有释放，无关的 Region 1 也被卡住。真实的 TiKV 同样如此。',
@@ -176,7 +176,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'rts-lock-free': {
-    english: 'a9ebce02',
+    english: '3e66a62d',
     title: '不逐次加锁也能计算 resolved ts',
     shows:
       'store 1 和 TiKV 一样，为每次 RawKV 写入加内存锁。store 2 不加锁，在 propose 时分配时间戳，因此日志中第一条未 apply 的写入就是最早的。两个节点各卡住一次写入：store 1 的所有 Region 都受影响，store 2 只影响该写入所在的 Region。',
@@ -188,7 +188,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'stuck-quorum': {
-    english: '2406a581',
+    english: 'b850810d',
     title: '写入正常，resolved ts 却卡住',
     shows:
       '这是 TiKV 尚未解决的问题。Region 1 增加第 4 个副本时，store 2 无法 apply，停留在旧 epoch，store 3 又不响应 CheckLeader。写入仍能在 3 个副本上提交，但只有 store 1 和 4 确认 leader，resolved ts 因此卡住，只能从同步延迟上看出来。把 leader 迁到 store 3 即可恢复。',
@@ -201,7 +201,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'slow-capture': {
-    english: '17b99f21',
+    english: '1402620c',
     title: 'capture 卡顿耗尽 store 的内存配额',
     shows:
       'capture 卡顿 2 秒，变更积压在 store 内存中。配额耗尽后，store 以 Congested 中断订阅并丢弃积压。capture 重新订阅，通过扫描补齐，既不丢数据，内存也不会无限增长。',
@@ -213,7 +213,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'merged-away': {
-    english: '1beace3',
+    english: 'df5100e1',
     title: '订阅的 Region 被合并掉',
     shows:
       '在 PrepareMerge 和 CommitMerge 之间，capture 订阅了即将消失的 Region。合并完成时 store 必须通知 capture，否则 checkpoint 会永远卡住。',
@@ -224,7 +224,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'merge-subscribed-twice': {
-    english: '81774efb',
+    english: '64c83409',
     title: '合并后的 Region 只能订阅一次',
     shows:
       'Region 1 并入 Region 2，两个订阅都中断，重试时又都指向合并后的 Region。范围锁保证只订阅一次（R-RANGE-LOCK），否则较慢的那次扫描会在新值之后再发出旧值。',
@@ -236,7 +236,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'rts-before-init': {
-    english: 'c414ff22',
+    english: 'fa29dc85',
     title: '扫描完成前不得发送 resolved ts',
     shows:
       'changefeed 的起点早于已有数据，扫描又很慢。resolved ts 意味着不会再有更早的数据，因此 INITIALIZED 之前不得发送（R-NO-RTS-BEFORE-INIT）。否则 checkpoint 会超过扫描进度，capture 故障后接管者会跳过未发出的数据。',
@@ -263,7 +263,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'one-batch-twice': {
-    english: '72811be6',
+    english: '984eacec',
     title: '一批写入中同一个 key 出现两次',
     shows:
       '同一批写入共用一个时间戳。key 重复时，store 保留后一个值，而 capture 两个都会收到，因此 sorter 对相同时间戳必须保持到达顺序（R-STABLE-TIE）。不稳定的堆会颠倒顺序，使下游留下错误的值。',
@@ -275,7 +275,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'scan-meets-split': {
-    english: '54c89dc3',
+    english: '702b385',
     title: '扫描途中发生分裂',
     shows:
       'changefeed 启动较晚，扫描还没结束 Region 就分裂了。订阅以 EpochNotMatch 中断时，扫描也必须停止。错误之后若还有事件发出，capture 可能把旧扫描当成新扫描。',
@@ -287,7 +287,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'silent-store': {
-    english: '8ad15634',
+    english: '45f347ec',
     title: '单个 store 无响应不影响 resolved ts',
     shows:
       'store 3 卡住，不响应 CheckLeader。另外两个 store 已构成多数派，收到其响应即可结束本轮。旧版 TiKV 要等所有 store，一个节点宕机就会让每轮都等满 5 秒超时。',
@@ -298,7 +298,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'merge-resolved-ts': {
-    english: 'e3d05cf0',
+    english: '5ab598a6',
     title: '已被合并的 Region 仍发布 resolved ts',
     shows:
       '通过 failpoint 延迟两个 store，已在 TiKV 8.5.5 和 TiKV-CDC 上复现这一数据丢失，目前没有对应的 issue。Region 1 的 leader 提交 PrepareMerge 后 apply 很慢，而 Region 2 已接管范围并接受写入。关闭 R-RTS-HONOUR-DISCARD（即真实代码的行为）时，store 1 仍能获得多数派确认，发布越过该写入的 resolved ts，只同步到原边界的 changefeed 就会丢掉这一行。开启后，PrepareMerge 提交即停止发布。覆盖两个 Region 的 changefeed 会从较小的 checkpoint 重新订阅，因此不受影响。',
@@ -314,7 +314,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'split-behind-leader': {
-    english: '920a0bcd',
+    english: 'a9e60371',
     title: 'leader 还没 apply 分裂',
     shows:
       'Region 1 分裂时 leader 无法 apply。follower 完成分裂，为新 Region 选出 leader 并可接受写入，旧 leader 却仍认为整段范围归自己。CheckLeader 会比较 epoch，因此旧 leader 在 apply 分裂之前得不到确认。',
@@ -328,7 +328,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'stale-leader': {
-    english: 'e8e4c89f',
+    english: '3b73d7aa',
     title: '旧 leader 不得发布 resolved ts',
     shows:
       'store 1 与其他 store 和客户端隔离，但仍能连接 PD 和 capture。其余节点选出新 leader 并继续写入。store 1 虽能获取新时间戳，发布 resolved ts 前却必须经多数派确认。这里关闭了 Check Quorum，所以不会主动退位。',

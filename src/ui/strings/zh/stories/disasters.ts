@@ -7,7 +7,7 @@ const REDO_META_CAPTION = 'meta 文件记录了 redo log 已完整写到哪个�
 
 export const DISASTER_STORIES_ZH = {
   'dr-nothing': {
-    english: 'd333ef8c',
+    english: '2d369b30',
     title: '没有容灾准备的灾难',
     shows:
       '上游集群永久丢失。下游有大部分已确认的事务，但缺少最新的，还有一些只同步了一半，也没有记录表明数据在哪个时刻是一致的。',
@@ -18,7 +18,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-syncpoint': {
-    english: 'dd7fbcc6',
+    english: '186cbc8d',
     title: 'Syncpoint：下游的一致性快照',
     shows:
       'changefeed 每 2 秒暂缓较新的事务，等之前的全部写完，再向下游写入一对时间戳。上下游在这两个时间戳的快照完全一致。灾难发生后，只有这些状态能确定是一致的。',
@@ -30,7 +30,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-undo': {
-    english: '3efec9f9',
+    english: 'b843a495',
     title: 'Undo：回滚到 syncpoint',
     shows:
       '上游丢失后，恢复工具读取下游自最后一个 syncpoint 以来的变更，并写回旧值。这是 TiCDC 的一项提案（tiflow#2352），最终没有实现。',
@@ -44,7 +44,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-redo': {
-    english: 'aabf7aa7',
+    english: 'c3de71c',
     title: 'Redo log：灾难后前滚',
     shows:
       '上游丢失，但异地对象存储中的 redo log 还在，其中有尚未同步到下游的变更。恢复工具按提交顺序重放，只丢失最后一次刷盘之后的数据，这里是半秒。',
@@ -58,7 +58,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-syncpoint-race': {
-    english: 'ac5f3601',
+    english: 'f6e78f3',
     title: 'owner 刚写完 syncpoint 就宕机',
     shows:
       'owner 写入 syncpoint 并放行后续变更，还没保存新的 checkpoint 就宕机了。新 owner 会再次到达同一个 syncpoint，但此时下游已有更新的数据，必须保留第一次的记录。',
@@ -70,7 +70,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-flashback': {
-    english: '69071799',
+    english: '3db5ba71',
     title: 'Flashback 到最后一个 syncpoint',
     shows:
       '上游丢失后，下游仍保留着最后一个 syncpoint 的 MVCC 版本，FLASHBACK CLUSTER 可将其恢复为最新版本。结果与 undo 相同，但数据无需离开 store。',
@@ -83,7 +83,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-gc-too-short': {
-    english: 'bd8c81d4',
+    english: '5dc52d87',
     title: 'GC 已越过 syncpoint',
     shows:
       '下游的旧版本保留 2 秒，与 syncpoint 间隔相同（默认都是 10 分钟）。运维人员还在决策，最后一个 syncpoint 的版本就被清理了，flashback 和 undo 都无法恢复。',
@@ -95,7 +95,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'ddl-no-way-back': {
-    english: '406b316',
+    english: 'c331bed1',
     title: 'TRUNCATE 无法 undo',
     shows:
       '最后一个 syncpoint 之后执行了 TRUNCATE，随后上游丢失。TRUNCATE 不产生可反向执行的行变更，undo 只能拒绝。redo log 同时记录了 DDL 和数据，仍可前滚恢复。',
@@ -109,7 +109,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-switchover': {
-    english: 'ca8e93dd',
+    english: '476d48',
     title: '计划内主备切换',
     shows:
       '两个集群都正常时的切换演练：停写、等待 checkpoint 追平、建立反向同步、切换应用。不丢数据，代价是短暂停服。',
@@ -121,7 +121,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'br-restore-then-follow': {
-    english: '65848e73',
+    english: '5bba49a8',
     title: '先恢复备份，再增量同步',
     shows:
       '在上游持续写入 RawKV 时搭建下游集群。RawKV 备份不是快照，除 backup ts 之前的全部变更外，还包含部分之后的变更。从该时间戳启动 changefeed，即可使上下游一致。',
@@ -134,7 +134,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-store-outage': {
-    english: '11da419f',
+    english: '68eec59f',
     title: 'redo log 的对象存储故障',
     shows:
       '变更先写入对象存储中的 redo log，再发往下游。对象存储不可用时，即使上下游和 capture 都正常，同步也会停止。恢复后会追上进度，不丢数据。',

@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const FIRST_STORIES_ZH = {
   'a-store-dies': {
-    english: '990662aa',
+    english: '92256461',
     title: '一个 store 宕机',
     shows:
       '跨 3 个可用区部署的数据库有一个 store 宕机。观察哪些 Region 需要重新选举、哪些写入被阻塞，以及下游的同步延迟。',
@@ -14,7 +14,7 @@ export const FIRST_STORIES_ZH = {
     },
   },
   'first-light': {
-    english: '63038b78',
+    english: '78174a6f',
     title: '入门：整个系统一览',
     shows:
       '6 个 Region 的副本分布在 3 个可用区，2 个 capture 把所有变更同步到下游集群。脚本会依次迁移 leader、分裂和合并 Region、终止 capture 和 store，每一步的影响都能在延迟图中看到。',
@@ -26,7 +26,7 @@ export const FIRST_STORIES_ZH = {
       'first-ack':
         'leader 为每次写入分配时间戳并复制到其他可用区，3 个副本中有 2 个落盘后即向客户端返回成功。',
       captured:
-        '水位图显示各 Region 的 resolved ts：不会再有更早的写入。checkpoint 之前的数据均已同步到下游，之后的数据在灾难中可能丢失。',
+        'Region 的 resolved ts 是一条水位线：不会再有更早的写入。checkpoint 之前的数据均已同步到下游，之后的数据在灾难中可能丢失。',
       transfer:
         'Region 2 的 leader 迁移到 store 3。新 leader 先清空时间戳缓存，因为其中的时间戳可能早于已确认的写入。',
       split:
@@ -45,8 +45,8 @@ export const FIRST_STORIES_ZH = {
     },
   },
   'resolved-ts': {
-    english: '7186cedb',
-    title: '什么是 resolved ts',
+    english: '6a1d8849',
+    title: 'resolved ts 的工作原理',
     shows:
       '为什么 Region 无法保证截至当前的数据都已完整？resolved ts 保证的是什么？为什么一个慢 Region 会拖住整个 changefeed？',
     beats: {
@@ -63,7 +63,7 @@ export const FIRST_STORIES_ZH = {
     },
   },
   'ycsb-a': {
-    english: 'd12a6a0d',
+    english: 'a2addc2e',
     title: 'YCSB A：读写各半',
     shows:
       '16 个线程按 Zipfian 分布读取和更新 500 条 1 KB 的记录，capture 把所有更新同步到下游。页面会与不开启 CDC 的运行对比 p99 延迟和跨可用区流量。',
@@ -75,7 +75,7 @@ export const FIRST_STORIES_ZH = {
     },
   },
   'busy-feed': {
-    english: '3cff3f69',
+    english: '3ec72c64',
     title: '在负载下启动 changefeed',
     shows:
       'apply、CDC endpoint 和 sink 都很慢，changefeed 又在持续写入时启动。同步链路上的每条规则在这里都不可缺少，可以逐一关闭，看哪项检查失败。',

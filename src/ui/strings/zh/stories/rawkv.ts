@@ -4,7 +4,7 @@ const COMPARISON_CAPTION = '逐个 key 比对上下游，每个值都必须是 v
 
 export const RAWKV_STORIES_ZH = {
   'rawkv-case-1': {
-    english: '68bb23a9',
+    english: '1d941ad5',
     title: 'RawKV 用例 1：基本同步',
     shows: '上下游各 1 个 store，由 1 个 capture 同步。每个 key 写入两次，下游最终必须都是第二次的值。',
     beats: {
@@ -15,7 +15,7 @@ export const RAWKV_STORIES_ZH = {
     },
   },
   'rawkv-case-2-between': {
-    english: '341c7a91',
+    english: 'd37dc5cd',
     title: 'RawKV 用例 2：两次写入之间创建 changefeed',
     shows:
       '在第一轮写入之后、第二轮之前创建 changefeed。capture 在第二轮期间才订阅，因此部分 key 的 v + 1 由增量扫描获得，其余的作为实时变更到达。',
@@ -27,7 +27,7 @@ export const RAWKV_STORIES_ZH = {
     },
   },
   'rawkv-case-2-after': {
-    english: '6876de33',
+    english: 'e6f6e109',
     title: 'RawKV 用例 2：写入之后创建 changefeed',
     shows:
       '所有 key 都已是 v + 1 时才创建 changefeed。之后没有新变更，因此增量扫描必须读到每个 key 的最新版本。',
@@ -38,7 +38,7 @@ export const RAWKV_STORIES_ZH = {
     },
   },
   'rawkv-case-3-1-split': {
-    english: 'c39af6ea',
+    english: '999e3d35',
     title: 'RawKV 用例 3.1：写入期间分裂',
     shows: '每个 key 写入两次，期间 Region 反复分裂。每次分裂都会中断原有订阅，但不能因此丢失变更。',
     beats: {
@@ -49,7 +49,7 @@ export const RAWKV_STORIES_ZH = {
     },
   },
   'rawkv-case-3-2-merge': {
-    english: '4c312d76',
+    english: '8b602fd2',
     title: 'RawKV 用例 3.2：写入期间合并',
     shows: '每个 key 写入两次，期间相邻 Region 反复合并、再分裂。合并后的 leader 不得使用过时的时间戳。',
     beats: {
@@ -60,7 +60,7 @@ export const RAWKV_STORIES_ZH = {
     },
   },
   'rawkv-case-3-3-transfer': {
-    english: '84a1e51e',
+    english: '4a78ae0f',
     title: 'RawKV 用例 3.3：写入期间迁移 leader',
     shows:
       '每个 key 写入两次，期间 leader 不断迁移。新 leader 分配的时间戳必须大于旧 leader 已确认的所有写入。',

@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const READ_STORIES_ZH = {
   'reads-three-ways': {
-    english: '20819066',
+    english: 'dbbdd366',
     title: '异地读取的三种方式',
     shows:
       'PD 和所有 leader 都在可用区 1，3 个读客户端在 30 ms 之外的可用区 3。Follower Read 须先询问 leader，延迟与读 leader 相同，但数据不出可用区，费用低得多。只有 Stale Read 无需跨区，延迟才低。',
@@ -14,7 +14,7 @@ export const READ_STORIES_ZH = {
     },
   },
   'reads-follower-waits': {
-    english: '8970d3cb',
+    english: '7f98e2e6',
     title: 'Follower Read 在等什么',
     shows:
       'Follower Read 必须与读 leader 一样新，所以 follower 要先 apply 到 read index（R-REPLICA-APPLIED）。异步提交还要求 leader 为读请求推高 max ts（R-REPLICA-MAX-TS），并检查尚未写入日志的锁（R-REPLICA-LOCKS），这些只能由现任 leader 完成（R-REPLICA-LOCKS-AT-LEADER）。',
@@ -29,7 +29,7 @@ export const READ_STORIES_ZH = {
     },
   },
   'reads-zone-cut': {
-    english: 'c3b5911a',
+    english: '1bc2f5f',
     title: '可用区被隔离后还能读什么',
     shows:
       '读最新数据依赖 PD 和 leader，隔离后立即中断。读 5 秒前的数据则可以持续到 safe ts 落后 5 秒为止。网络恢复后，store 追日志较慢，拿到数据之前不会更新 safe ts（R-SAFE-TS-INDEX），也不处理超过 safe ts 的读请求（R-STALE-SAFE-TS）。',
@@ -42,7 +42,7 @@ export const READ_STORIES_ZH = {
     },
   },
   'reads-lock-holds-safe-ts': {
-    english: 'fb52e0fe',
+    english: '19ab90f3',
     title: '一把锁让 Stale Read 全部回退到 leader',
     shows:
       '客户端崩溃，在 Region 2 留下一把锁。整个 Region 的 safe ts 被卡住，其他账户的 Stale Read 也只能转向 leader，延迟和流量费用骤增。新 leader 必须先扫描到这把锁，才能推进 safe ts（R-SAFE-TS-LOCKS）。',
@@ -56,7 +56,7 @@ export const READ_STORIES_ZH = {
     },
   },
   'reads-through-merge': {
-    english: '56321695',
+    english: 'de2750ec',
     title: '合并与分裂时的 safe ts',
     shows:
       'safe ts 针对一段 key 范围，必须随范围调整。合并后取两者的较小值（R-SAFE-TS-MERGE-MIN），分裂出的新 Region 则暂时没有。PrepareMerge 提交后，目标 Region 随时可能写入，因此源 Region 必须停止推进（R-SAFE-TS-MERGE-STOP）。',
@@ -71,7 +71,7 @@ export const READ_STORIES_ZH = {
     },
   },
   'reads-too-old': {
-    english: 'f737c764',
+    english: '179157b7',
     title: 'Stale Read 早于 GC safe point',
     shows:
       '旧版本在这里保留 2 秒（真实集群为 10 分钟），客户端却要读 5 秒前的数据。store 无法区分版本是被清理还是从未存在，因此由客户端对比 safe point，并报 9006 错误（R-STALE-GC）。关闭该规则后，结果中会缺少账户。',

@@ -4,7 +4,7 @@ const LATE_ORDER = 'store 1 通知 store 3 接任，但链路很慢，消息被�
 
 export const REGION_STORIES_ZH = {
   'store-replaced': {
-    english: 'b5af719b',
+    english: '696f1d79',
     title: '在线替换 store',
     shows:
       '在 store 2 所在的可用区加入新 store，然后下线 store 2。PD 迁走全部副本后才移除旧节点，因此副本数始终不少于 3，写入也不会失败。',
@@ -16,7 +16,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'slow-disk-evicted': {
-    english: '16ce5bdf',
+    english: '2845a7b1',
     title: 'PD 驱逐慢节点上的 leader',
     shows:
       'store 1 的磁盘卡住，上面的 leader 无法 apply 写入，slow score 不断升高。达到 100 后 PD 驱逐其 leader，待节点持续正常一段时间后才允许迁回。',
@@ -28,19 +28,19 @@ export const REGION_STORIES_ZH = {
     },
   },
   'majority-lost': {
-    english: 'e665c8d8',
+    english: 'd4957a35',
     title: '3 个副本永久丢失 2 个',
     shows:
-      'store 2 和 3 的磁盘损坏，所有 Region 都再也无法选出 leader。运维人员强制移除这两个 store，各 Region 用仅存的副本恢复服务，最近的写入可能丢失。',
+      'store 2 和 3 的磁盘损坏，所有 Region 都再也无法选出 leader。运维人员通过 unsafe recovery 移除这两个 store，各 Region 用仅存的副本恢复服务，最近的写入可能丢失。',
     beats: {
       start: '2 个 Region，各有 3 个副本。',
       lost: '两块磁盘损坏。剩下的 1 个副本不构成多数派，读写全部中断。',
-      'given-up': '强制移除这两个 store。PD 向存活的节点收集副本信息。',
+      'given-up': '通过 unsafe recovery 移除这两个 store。PD 向存活的节点收集副本信息。',
       recovered: '各 Region 仅存的副本成为 leader。应尽快扩容，以免最后一个副本也丢失。',
     },
   },
   'store-lost': {
-    english: '1edb1f39',
+    english: '4946c6f',
     title: 'store 永久故障，PD 补副本',
     shows:
       'store 3 永久宕机，其余 store 选出新 leader。超过 max-store-down-time（这里是 4 秒，生产环境为 30 分钟）后，PD 在其他 store 上补副本：先添加 learner，再通过 Joint Consensus 替换。',
@@ -52,7 +52,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   balance: {
-    english: 'b122c540',
+    english: '8a04bab9',
     title: '扩容：PD 向新 store 均衡数据',
     shows:
       '6 个 store 中只有 3 个有数据，唯一的 Region 反复分裂。PD 把副本迁往空节点，并保证同一 Region 的副本不在同一可用区。由于只有 6 个 Region，差距很快落入容忍范围，最终分布并不均匀，也不会触发 leader 均衡。',
@@ -65,7 +65,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'hot-region': {
-    english: '77ed87dd',
+    english: '5d9819bb',
     title: '按负载分裂热点 Region',
     shows:
       '所有读写都集中在一个 Region，也就是一个 store 上。store 对读请求采样，在能平分读流量的 key 处分裂。随后 PD 发现同一 store 上有两个热点 Region，迁走其中一个 leader。',
@@ -77,7 +77,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'az-move': {
-    english: 'bdb2b520',
+    english: 'bd48a89a',
     title: 'PD 恢复可用区隔离',
     shows:
       '运维人员把同一 Region 的两个副本放进了同一个可用区。PD 按放置规则把其中一个迁到没有副本的可用区。迁移期间可在检查器中看到 Joint Consensus 的成员配置。',
@@ -89,7 +89,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-generations': {
-    english: 'cc7e7bcc',
+    english: '5b2ff1a2',
     title: '慢副本遇上合并重试',
     shows:
       '第一次合并回滚后写入恢复，第二次合并成功时，store 3 的副本还停在第一次。该副本不能把两次 PrepareMerge 混淆，否则会丢失其间的写入。',
@@ -102,7 +102,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-rollback-minority': {
-    english: 'd145e287',
+    english: 'a2e618e7',
     title: '回滚合并需要多数派同意',
     shows:
       '只有一个 store apply 了合并。随后，源 Region leader 所在 store 上的目标副本被移除，在该节点看来目标已不存在。但不能仅凭一个 store 的判断回滚合并。',
@@ -115,7 +115,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-restart': {
-    english: 'e684a9d2',
+    english: '534d7319',
     title: '合并中途重启',
     shows:
       '源 Region apply PrepareMerge 后集群断电，3 个 store 中有 2 个重启。重启后必须恢复合并状态并继续拒绝写入，因为 PrepareMerge 之后的写入都会丢失。',
@@ -128,7 +128,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-crash-in-snapshot': {
-    english: '97c502e0',
+    english: 'fc558743',
     title: '接收合并后的快照时宕机',
     shows:
       'store 3 尚未 apply 合并就收到了合并后的快照，并在快照落盘前宕机。此时源副本必须完好，因此保存快照和删除源副本必须原子完成。',
@@ -140,7 +140,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'deaf-leader': {
-    english: 'f87e109b',
+    english: 'd8e14789',
     title: 'Check Quorum：被隔离的 leader 主动退位',
     shows:
       'store 1 与其他 store 之间出现网络分区，但客户端仍能访问。leader 收不到多数派响应时必须退位，否则即使已有新 leader，客户端也会一直等待。',
@@ -151,7 +151,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'lease-in-merge': {
-    english: '565e5a72',
+    english: '5cc0875',
     title: 'Region 已合并，租约仍有效',
     shows:
       'Region 1 并入 Region 2，但其 leader apply 较慢。一个客户端仍通过租约读旧 Region，另一个已在写合并后的 Region。leader 必须先让租约失效，再通知 follower 合并已提交。',
@@ -163,7 +163,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'forgotten-lease': {
-    english: '70862ca1',
+    english: 'c8bb5c47',
     title: 'store 重启后不记得租约',
     shows:
       'leader 租约有效期间，follower 不会选举其他节点。store 3 重启后保留了任期和投票，却不知道租约。如果立即投票，store 2 可能当选并接受写入，而 store 1 仍在处理读请求。因此 store 重启后的一个选举超时内不得投票。',
@@ -175,7 +175,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'lonely-candidate': {
-    english: '1dc6119b',
+    english: '94cd9f15',
     title: 'Pre-vote：被隔离的 store 平稳回归',
     shows:
       'store 3 被网络隔离，收不到 leader 的消息。开启 pre-vote 后，节点先确认自己能否当选，再增加任期。由于无人响应，任期不变，恢复后也不会干扰集群。',
@@ -186,7 +186,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'read-across-split': {
-    english: '93420417',
+    english: '69d5586e',
     title: '读请求等待期间 Region 分裂',
     shows:
       'Region 1 分裂，左半部分迁离 apply 较慢的 store 1。一个读请求在 store 1 上等待 apply，等到时 key 已不属于该 Region，因此必须再次检查 epoch。',
@@ -198,7 +198,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-meets-transfer': {
-    english: 'fd9fbc8',
+    english: '318343a9',
     title: '分裂、合并与 leader 迁移并发',
     shows:
       '同一 Region 同时分裂两次、请求携带旧 epoch、合并前迁移 leader、store 宕机时合并。部分操作会被拒绝或重试，但数据不会丢失。',
@@ -211,7 +211,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'old-term-entry': {
-    english: '6292688a',
+    english: '8d0edc58',
     title: 'Raft 论文图 8：旧任期的日志',
     shows:
       '用 3 个 store 重现 Raft 论文的图 8。store 1 再次当选，把旧任期的日志复制给 store 2，达到多数派。但 store 3 在同一位置有任期更大的日志，仍可能当选并将其覆盖。因此 leader 只能按副本数提交本任期的日志（R-COMMIT-OWN-TERM）。这里每条消息只带一条日志，且逐条发送。',
@@ -228,7 +228,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'joint-halves': {
-    english: 'bce00cbe',
+    english: '165a002c',
     title: 'Joint Consensus 需要两个多数派',
     shows:
       '副本从 store 3 迁往 store 4。Joint Consensus 期间，提交须同时获得旧成员（1、2、3）和新成员（1、2、4）的多数派（R-JOINT-BOTH-HALVES）。store 2 和 3 在得知变更提交前被隔离。若只看新成员，store 1 和 4 会确认写入，store 2 和 3 却会选出没有该数据的 leader。',
@@ -241,7 +241,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'one-write': {
-    english: '755d73b5',
+    english: '27d5e420',
     title: '一次写入，三个副本',
     shows:
       '写入何时才算安全？3 个副本中任意 2 个落盘即可，不必包括 leader（对应 TiKV 的 max-apply-unpersisted-log-limit）。关闭 R-ACK-AFTER-PERSIST 后，只有 1 个副本落盘就会返回成功，断电即丢数据。',
@@ -258,7 +258,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'split-vote': {
-    english: 'f44f89bb',
+    english: '7cedc529',
     title: '选票被瓜分',
     shows:
       'leader 宕机，两个 follower 几乎同时超时，各自投票给自己，本任期选不出 leader。双方重新随机选取超时时间，先超时的一方赢得下一任期。',
@@ -272,7 +272,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'ack-before-disk': {
-    english: '26dc4056',
+    english: '619ccd76',
     title: '两块磁盘卡住后断电',
     shows:
       'store 2 和 3 的磁盘卡住，无法确认日志，写入也就无法提交。随后 3 个 store 全部断电，store 1 最后重启。关闭 R-ACK-AFTER-PERSIST 后，follower 会确认未落盘的日志，客户端收到成功，新 leader 却没有这些数据。',
@@ -285,7 +285,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'incomplete-log': {
-    english: 'c076df5d',
+    english: 'cf671c3e',
     title: '日志不完整的 candidate',
     shows:
       'store 1 通知 store 3 接任，消息被延迟。store 1 放弃迁移，并与 store 2 提交了一次写入。store 3 随后发起选举，因日志落后被 store 2 拒绝（R-VOTE-LOG-CHECK），否则新 leader 会缺少已确认的写入。',
@@ -299,7 +299,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'read-before-own-term': {
-    english: 'e1657b19',
+    english: '235f9f1',
     title: '新 leader 先提交日志才能处理读请求',
     shows:
       'store 1 与 store 3 提交了一次写入并返回成功，随后在 store 3 得知提交之前迁移了 leader。store 3 有这条日志，commit index 却是旧的，因此读请求必须等到本任期有日志提交（R-READ-OWN-TERM）。',
@@ -313,7 +313,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'late-heartbeat': {
-    english: '54fe2ef',
+    english: '68f8b237',
     title: '延迟的心跳响应不能用于续租',
     shows:
       'store 1 请求续租，store 2 立即响应，store 3 的响应被延迟。随后 store 1 卡住，其他节点选出新 leader 并继续写入。store 1 恢复后再次续租，恰好收到那条旧响应。若将其计入，store 1 就会重获租约并返回旧数据。',
@@ -325,7 +325,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'cas-sent-twice': {
-    english: '9b9a5eff',
+    english: 'efb6d84a',
     title: 'CAS 重试时读到自己写的值',
     shows:
       '客户端用 compare-and-swap 加锁。操作已提交，但 leader 在得知之前被替换，返回 StaleCommand。这里客户端报告结果未知。关闭 R-CAS-ONCE 后，客户端会像 client-go 一样重试，读到自己写的值却以为锁被占用，导致锁永远无人释放。',
@@ -338,7 +338,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'vote-before-disk': {
-    english: '415695b1',
+    english: '28c2d920',
     title: '投票必须先落盘再发出',
     shows:
       'store 1 宕机，store 2 向 store 3 请求投票。store 3 的磁盘卡住，连预投票也无法响应，随后断电。关闭 R-VOTE-AFTER-PERSIST 后，store 3 会在同一任期先后投给 store 2 和 store 1，出现两个 leader。',
@@ -352,7 +352,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'deposed-reader': {
-    english: '4769bebb',
+    english: 'fe64bf6d',
     title: '从旧 leader 读到旧数据',
     shows:
       'store 1 与其他副本隔离，但客户端仍能访问。由于关闭了 Check Quorum，该节点仍自认为是 leader。租约过期后，读请求须经多数派确认，因此客户端收到错误。关闭 R-READ-QUORUM 后，会读到 2 秒前已被覆盖的值。',

@@ -4,7 +4,7 @@ const ROLES_CAPTION = 'capture-a 是 owner，负责执行 DDL；capture-b 负责
 
 export const SCHEMA_STORIES_ZH = {
   'ddl-every-kind': {
-    english: '29373e58',
+    english: '1200f934',
     title: '各类 DDL',
     shows:
       '持续增删改数据的同时，对列、索引和表执行 DDL。每条 DDL 都用 barrier 暂停相关的表，保证在 MySQL 中的执行顺序与上游一致。',
@@ -17,7 +17,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-index-stops-checkpoint': {
-    english: 'acd5696a',
+    english: '63b3d40',
     title: '加索引卡住 checkpoint',
     shows:
       'MySQL 为流水表建索引需要 14 秒，期间该表和 checkpoint 都只能等待，账户表照常同步。如果下游是 TiDB，changefeed 只等 10 秒就会继续。',
@@ -31,7 +31,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-behind-index': {
-    english: '99acf70e',
+    english: 'e37a5766',
     title: '排在加索引之后的 DDL',
     shows:
       'TiDB 建索引需要 26 秒，changefeed 等 10 秒后就继续同步，但同一张表的下一条 DDL 必须等索引建完。若立即发送，会在 TiDB 的队列中超时，且每次重试都会重复入队。',
@@ -45,7 +45,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-by-name': {
-    english: 'b5df9701',
+    english: '3efa53c5',
     title: '表改名后匹配过滤规则',
     shows:
       'changefeed 按表名同步 bank 中除草稿表之外的所有表，TRUNCATE 不影响匹配。草稿表改名后符合规则，但 MySQL 中没有这张表，changefeed 因此失败。',
@@ -58,7 +58,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-job-lock': {
-    english: '728e7ec6',
+    english: '8161162d',
     title: '没有 DDL 在执行，所有表却都卡住',
     shows:
       'TiDB 提交 DDL 时断连，在 DDL job 表中留下一把锁。该位置可能有 DDL 提交，任何表都不能越过，因此下游虽然空闲，同步却全部停滞。',
@@ -71,7 +71,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-lost-alter': {
-    english: '38ac6092',
+    english: '141a733a',
     title: '丢失的 ALTER',
     shows:
       'owner 把 checkpoint 推进到一条 DDL，还没发给 MySQL 就宕机了。新 owner 无法确定是否执行过，必须再次执行；若从 checkpoint 之后开始，这条 DDL 就永远丢了。',
@@ -84,7 +84,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-paused-midway': {
-    english: '3ac07030',
+    english: 'cc42f9d',
     title: 'TRUNCATE 途中暂停',
     shows:
       'owner 正在处理 TRUNCATE 时 changefeed 被暂停。恢复后必须按 etcd 中的状态重新初始化，若沿用旧的表清单，就永远不会同步 TRUNCATE 生成的新表。',
@@ -97,7 +97,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-truncated-twice': {
-    english: 'f5dfc60a',
+    english: 'e44104c8',
     title: '重复执行 TRUNCATE',
     shows:
       'TRUNCATE 之后的数据已写入 MySQL，但 owner 退位时 checkpoint 还停在这条 DDL。新 owner 根据保存的 barrier 得知已经执行过，否则再执行一次会清掉新数据。',
@@ -109,7 +109,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-column-first': {
-    english: '51f7a065',
+    english: 'c08c99cc',
     title: '新列比 DDL 先到',
     shows:
       'Canal-JSON 只把 DDL 写入分区 0，其他分区的消费者可能先遇到新列，必须能够处理。加列之前写入的行按默认值读取。',

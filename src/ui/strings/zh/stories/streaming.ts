@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const STREAMING_STORIES_ZH = {
   'ckpt-whole-way': {
-    english: 'bdc7f107',
+    english: '607f5f4f',
     title: '从写入到物化视图',
     shows:
       '客户端在 TiKV 中转账，changefeed 把变更写入 topic，物化视图消费，barrier 触发 checkpoint，最后由查询读到结果。消费位点与数据一起提交，因此每个 epoch 的总额都是 1000。',
@@ -16,7 +16,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-slow-view': {
-    english: 'c880a594',
+    english: '64c7ebaf',
     title: '一个慢视图拖住所有视图',
     shows:
       '同一数据库的 5 个视图一起提交。join 视图 “alike” 变慢后，barrier 在此排队，其余 4 个虽然处理及时，也无法提交。每个延迟的视图都会显示在等谁。',
@@ -28,7 +28,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-global-vs-partial': {
-    english: 'a66770b6',
+    english: '679a1f91',
     title: '全局与部分 checkpoint',
     shows:
       '两个流处理集群消费同一个 topic，视图也相同，一个统一提交，另一个按视图单独提交。同一个视图变慢时，部分 checkpoint 能让其他视图不受影响，代价是要保留日志。',
@@ -41,7 +41,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-view-fails': {
-    english: '33fa8880',
+    english: '4dc8fa69',
     title: '视图故障',
     shows:
       '一起提交的视图也要一起重启。先是 “levels” 的 actor 出错，随后所在的计算节点宕机 3 秒。全局 checkpoint 下所有视图都回滚到上次提交，部分 checkpoint 下只回滚 “levels”。两者的查询都不中断。',
@@ -53,7 +53,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-two-databases': {
-    english: '3c462ee7',
+    english: 'e5a7c8e9',
     title: '数据库之间的故障隔离',
     shows:
       '与 RisingWave 一样，每个数据库有独立的 checkpoint。“bank” 的一个计算节点宕机时，“audit” 不受影响。关闭隔离后，同样的故障会让两者都停止。',
@@ -66,7 +66,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-backfill': {
-    english: '5c302b51',
+    english: 'd12e1389',
     title: '新建视图的回填',
     shows:
       '在线创建的视图先从快照回填，再追日志，使用独立的 checkpoint，不影响其他视图。起初速度太慢，永远追不上，状态中会有提示；提速后即可并入所属数据库。RisingWave 3.0 与此不同，追日志慢的视图会反压上游。',
@@ -92,7 +92,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-query-epoch': {
-    english: '81e58734',
+    english: '7d8bc84',
     title: '查询读哪个 epoch',
     shows:
       '使用部分 checkpoint 时，各视图的 epoch 不同，查询必须做出选择。对一快一慢两个视图执行同一个 join，不同策略下的结果或一致但陈旧，或最新但错误，或需要等待。每个结果都会注明所读的 epoch 及原因。',
@@ -107,7 +107,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-retention': {
-    english: 'b0b223d8',
+    english: 'df5b80a0',
     title: '停机时间超过日志保留期',
     shows:
       '“audit” 的一个视图消费 “bank” 中视图的日志。“bank” 不等待其他数据库，日志只保留 3 秒。下游视图停机更久，只能保留旧数据并报告原因，需要重建。',
@@ -120,7 +120,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-barrier-rpc': {
-    english: '187954dc',
+    english: 'a6ad481e',
     title: 'barrier：两次 RPC 还是流式传输',
     shows:
       '两个流处理集群的视图相同。一个由 meta 与各计算节点保持流式连接；另一个像 2024 年之前的 RisingWave，每个 barrier 调用 InjectBarrier 和 BarrierComplete。后者需要两次往返，节点也无法主动上报故障。',

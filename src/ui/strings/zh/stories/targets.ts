@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const TARGET_STORIES_ZH = {
   'mq-consumer': {
-    english: '5d11697b',
+    english: '25f55e7e',
     title: 'Kafka sink：宕机后消息重复',
     shows:
       'changefeed 按主键把转账分发到 Kafka topic 的 3 个分区，消费者据此还原账户。负责写入的 capture 被终止后，接管者从 checkpoint 恢复，部分消息会重复，即至少一次投递。消费者按 key 和 commit ts 去重。',
@@ -14,7 +14,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'target-says-no': {
-    english: '11f51408',
+    english: '949c8140',
     title: '下游数据库报错',
     shows:
       '死锁会自动重试，不影响同步。DDL 因权限不足被拒绝时，changefeed 先进入 warning，最终失败。授权后手动恢复即可，不会丢数据。',
@@ -30,7 +30,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'mq-order-lost': {
-    english: '97a42ed5',
+    english: '2d8015e5',
     title: 'Kafka sink：分区之间不保序',
     shows:
       '按 commit ts 分发能让各分区负载均匀，但同一账户的变更会落入不同分区。Kafka 只保证分区内有序，消费者若边读边写，余额就会回退。按主键分发（partition=index-value）可避免此问题。',
@@ -41,7 +41,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'three-streams': {
-    english: '24cde396',
+    english: '9b8b04a8',
     title: '三路数据流，一个顺序',
     shows:
       'capture 从 3 个 Region 的数据流中还原完整的事务。每一行都要在 sorter 中等到最小的 resolved ts 越过，因此一个 Region 延迟就会拖慢全部数据。TiCDC 只保证单表内的事务完整，且须像这里一样设置 transaction-atomicity=table。',
@@ -53,7 +53,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'sql-sink': {
-    english: 'acd907d1',
+    english: '3dba41fa',
     title: 'MySQL sink：重放期间总额不对',
     shows:
       '每笔转账都以一个事务写入下游数据库，因此余额总和保持不变。capture 被终止后，接管者从 checkpoint 重放，用旧余额覆盖新余额，直到追上之前的进度，总额才恢复正确。',
@@ -66,7 +66,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'many-changefeeds': {
-    english: 'f5d3284e',
+    english: 'd8dea025',
     title: '同时同步到 Kafka、S3 和 MySQL',
     shows:
       '3 个 changefeed 把同一份账户数据分别同步到消息队列、文件和数据库。数据库宕机 6 秒，只有对应的 changefeed 停滞，PD 会保留最慢的任务仍需要的旧版本。',
@@ -78,7 +78,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'slow-sink-backpressure': {
-    english: '146989af',
+    english: '84f1afa5',
     title: 'Kafka 变慢引起的反压',
     shows:
       'Kafka 变慢后，数据依次占满 sink、sorter 和 store 的内存配额。最后 store 以 Congested 中断订阅，capture 稍后重新扫描。store 的配额是共享的，另一个 changefeed 也会受影响。',
@@ -93,7 +93,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'span-hot-key': {
-    english: '7b272c63',
+    english: 'a10cdcd7',
     title: '拆分 span 打散热点',
     shows:
       '写入几乎都集中在 17 个 Region 中的 3 个。只有一个 span 时，负载全在一个 capture 上；按 Region 数拆分后，主要由两个 capture 承担；按写入量拆分后，三个节点才能均摊。单个 Region 过热时，可以手动指定拆分点。',
@@ -106,7 +106,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'alerts-fire': {
-    english: 'fb4f8b8c',
+    english: '9d18b453',
     title: '哪些告警会触发，何时触发',
     shows:
       '这里用模拟的监控指标计算 TiCDC 自带的 Prometheus 告警规则。先是消息队列宕机，changefeed 进入 warning 状态，但 TiCDC 8.5 没有对应的告警。随后一个 store 停止 apply，所有 changefeed 显示 normal 却不再同步，只有另一个 store 的指标出现异常。',
@@ -122,7 +122,7 @@ export const TARGET_STORIES_ZH = {
     },
   },
   'storage-sink': {
-    english: 'd40855df',
+    english: '31faae17',
     title: 'S3 sink：写入对象存储',
     shows:
       'changefeed 每 2 秒向对象存储写一个数据文件，另有表结构、记录最新文件名的索引和 checkpoint。capture 刚写完文件就被终止，接管者读取索引后从下一个编号继续，不会覆盖已有文件。',

@@ -8,7 +8,7 @@ const HLC_CUT_OFF_CAPTION =
 
 export const TIMESTAMP_STORIES_ZH = {
   'h1-transfer-without-flush': {
-    english: '7f3c6d27',
+    english: '98151ca6',
     title: '新 leader 必须刷新时间戳缓存',
     shows:
       'store 2 接任 Region 1 的 leader 时，缓存的时间戳比 store 1 用过的更小，必须先丢弃（R-FLUSH-LEADER）。否则 key a 第二次写入的时间戳反而更小，读到的仍是第一次的值。',
@@ -21,7 +21,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h2-flush-too-late': {
-    english: 'fd19e505',
+    english: '6cfa410e',
     title: '写入抢在缓存刷新之前',
     shows:
       'store 2 成为 Region 1 的 leader，正通过慢链路向 PD 获取时间戳，拿到之前必须拒绝写入（R-SYNC-GATE）。关闭该规则或设置 config.causalTs.flushOn=leader 后，期间的写入会用到旧缓存。',
@@ -33,7 +33,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h3-flush-too-early': {
-    english: 'c001b706',
+    english: '1250fccf',
     title: '当选之前就刷新缓存',
     shows:
       'store 2 竞选 Region 1 的 leader，但投票请求很慢，期间 store 1 仍在发布 resolved ts。竞选时获取的时间戳会比它更小，所以必须当选后再刷新。设置 config.causalTs.flushOn=candidate 可重现 TiKV 6.1 的行为，此时只能靠 capture 回退 3 秒重新订阅（R-SAFE-INTERVAL）来避免丢数据。',
@@ -45,7 +45,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h4a-stamped-before-elected': {
-    english: 'a833171a',
+    english: '2bf9f885',
     title: '当选前分配时间戳，当选后才 propose',
     shows:
       'store 2 成为 leader 之前收到写请求，必须拒绝（R-SYNC-GATE）。在 TiKV 6.3 中，存储层不检查 leader 身份就从旧缓存分配时间戳，raftstore 又在当选后接受了该请求。',
@@ -57,7 +57,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h4b-stamped-then-deposed': {
-    english: '85e938d9',
+    english: 'a98dafcd',
     title: '分配时间戳与 propose 跨了任期',
     shows:
       '写入在 store 1 上获得时间戳，propose 之前被阻塞。leader 迁到 store 2，发布 resolved ts 后又迁回。这次写入必须被拒绝（R-TERM-CHECK），否则虽然客户端无感知，数据却会落在 resolved ts 之下。',
@@ -70,7 +70,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h5-merge-without-flush': {
-    english: '195d6282',
+    english: '63c7f252',
     title: '合并带来时间戳更大的数据',
     shows:
       'Region 1（leader 在 store 1）并入 Region 2（leader 在 store 2），而 store 2 缓存的时间戳更小。合并不涉及 leader 切换，所以合并本身必须触发刷新（R-FLUSH-MERGE）。',
@@ -82,7 +82,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h6-merge-on-one-store': {
-    english: '60ad6025',
+    english: 'dfa85bc0',
     title: '合并 leader 在同一 store 的两个 Region',
     shows:
       '这是“合并时不刷新缓存”的对照实验。Region 1 的 leader 先迁到 store 2，此时已刷新过缓存，因此即使关闭 R-FLUSH-MERGE 也不会出错。',
@@ -93,7 +93,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-transfer': {
-    english: '1e099dee',
+    english: 'c8062df2',
     title: '混合逻辑时钟（HLC）：leader 迁移',
     shows:
       'store 2 成为 Region 1 的 leader 时，混合逻辑时钟落后很多，必须先推进到该 Region 的最大时间戳之后（R-RMT-LEADER）。为此，每个副本都会记录这个值。',
@@ -104,7 +104,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-split': {
-    english: 'b939c5bf',
+    english: '3dd0ee2f',
     title: '混合逻辑时钟（HLC）：分裂',
     shows:
       'Region 1 分裂，新 Region 还没有写入，时钟落后的 store 2 就成了 leader。因此新 Region 必须继承原 Region 的最大时间戳（R-RMT-SPLIT）。',
@@ -117,7 +117,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-merge': {
-    english: 'e2bdf4de',
+    english: '3c684f8d',
     title: '混合逻辑时钟（HLC）：合并',
     shows:
       'Region 1（leader 在 store 1）并入 Region 2（leader 在时钟落后的 store 2）。合并后的 leader 必须取两者中较大的时间戳，并据此推进时钟（R-RMT-MERGE）。',
@@ -128,7 +128,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h7-snapshot-without-max-ts': {
-    english: 'a21ca5bd',
+    english: 'b9fd2402',
     title: '混合逻辑时钟（HLC）：快照',
     shows:
       'store 4 通过快照获得 Region 1 的副本，没有经历过各次写入，成为 leader 时时钟又落后。因此快照必须携带该 Region 的最大时间戳（R-RMT-SNAP）。',
@@ -140,7 +140,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-resolved-ts': {
-    english: '92b5352d',
+    english: 'e50a81ab',
     title: '混合逻辑时钟（HLC）：resolved ts',
     shows:
       'store 2 接任 Region 1 的 leader 时，时钟落后于 store 1 已发布的 resolved ts。Region 的最大时间戳只涵盖写入，所以 resolved ts 也必须传给新 leader（R-HLC-RESOLVED），否则 changefeed 会漏掉下一次写入。',
@@ -152,7 +152,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-unapplied': {
-    english: '9aa490ca',
+    english: '94642e08',
     title: '混合逻辑时钟（HLC）：尚未 apply 的日志',
     shows:
       'store 1 宕机时，key a 的写入已在 store 2 和 3 的日志中，但还没有 apply。新 leader 必须把这些日志的时间戳也计算在内（R-RMT-APPENDED）。',
@@ -164,7 +164,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h10-failed-flush': {
-    english: 'f622f192',
+    english: '3fe3c61a',
     title: '刷新失败也必须清空缓存',
     shows:
       'store 2 成为 Region 1 的 leader 时连不上 PD，刷新失败，但仍须清空缓存（R-CLEAR-ON-FAILED-FLUSH）。连接恢复前，该节点所有 Region 的写入都拿不到时间戳，即牺牲可用性来保证顺序。',
@@ -176,7 +176,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h11-pd-falls-back': {
-    english: '845efc24',
+    english: 'f68113bf',
     title: 'PD 时间戳回退',
     shows:
       'store 2 接任 Region 1 时，PD leader 恰好切走又切回。如果 pd-1 不先读取已保存的上限就分配时间戳（关闭 R-TSO-SYNC-FIRST），刷新得到的时间戳会比 store 1 用过的更小。只有拿过更大时间戳的 store 才能发现回退：store 2 发现不了，store 1 则会拒收。',
@@ -189,7 +189,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h12-clear-after-insert': {
-    english: 'fc1adb11',
+    english: 'd36329d9',
     title: '刷新缓存必须是原子操作',
     shows:
       'store 2 刷新缓存时，如果先放入新时间戳、稍后才丢弃旧的，期间的写入就会用到旧时间戳。丢弃和放入必须一步完成（R-CLEAR-INSERT-ATOMIC）。',
@@ -200,7 +200,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'pd-failover-and-back': {
-    english: 'b76c7d16',
+    english: '5b661ee4',
     title: 'PD leader 切走又切回',
     shows:
       'PD 有 3 个成员。leader 主动退位，由另一成员授时 2 秒后再次当选。此时必须清除旧状态（R-TSO-CLEAR），并先读取、提高已保存的上限再授时（R-TSO-SYNC-FIRST）。',
@@ -212,7 +212,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'pd-leader-paused': {
-    english: 'ced5a232',
+    english: '4b9ba1be',
     title: 'PD leader 卡顿超过租约',
     shows:
       'PD leader 卡顿期间租约过期，另一成员当选。旧 leader 恢复后，必须先检查租约，才能响应积压的请求（R-TSO-POSTCHECK）。',
@@ -224,7 +224,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'pd-late-save': {
-    english: '341bd4ba',
+    english: '15fd7c79',
     title: '旧 PD leader 的写入延迟到达',
     shows:
       'PD leader 到 etcd 的链路很慢，保存时间戳上限的途中租约就过期了。请求到达时，新 leader 已保存了更大的上限。发送方已不持有 leader key，etcd 必须拒绝（R-TSO-SAVE-GUARDED）。',
@@ -236,7 +236,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h8-lock-after-ts': {
-    english: '98911c0b',
+    english: '21e3ee3a',
     title: '内存锁阻止 resolved ts 推进',
     shows:
       'store 1 的存储层卡顿 1 秒，部分写入已有时间戳但尚未 propose，内存锁保证 resolved ts 不会越过这些写入。关闭 R-LOCK-BEFORE-TS 会导致加锁过晚，关闭 R-SECOND-TS 会让写入与锁共用时间戳，两者都会使写入落在已发布的 resolved ts 之下。',
@@ -248,7 +248,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h9-cas-order': {
-    english: '46819ac8',
+    english: 'aaf0826e',
     title: 'CAS：一把锁，两个持有者',
     shows:
       '8 个线程用 compare-and-swap 争抢一把锁，每次操作要在繁忙的调度器中等待 0.3 ms。时间戳在 latch 内分配，因此与生效顺序一致。关闭 R-TS-IN-LATCH 后，后拿到 latch 的操作可能以更小的时间戳成功，写入的值无人可见，另一个线程也会拿到锁。',
@@ -259,7 +259,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'write-without-pd': {
-    english: '587254b9',
+    english: 'dad8d374',
     title: 'PD 短暂不可用时写入不受影响',
     shows:
       '高负载下 PD 宕机不到半秒。每个 store 缓存了多批时间戳，够用 1 秒，因此客户端无感知。关闭 R-BATCH-LIST 后只保留最后一批，很快用完，写入报 TsoBatchUsedUp。',

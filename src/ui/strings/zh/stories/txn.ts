@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const TXN_STORIES_ZH = {
   'txn-bank': {
-    english: 'fe5959c0',
+    english: '3e69ebf1',
     title: 'Percolator 事务：银行转账',
     shows:
       '6 个线程在 3 个 Region 的 10 个账户间转账，期间 Region 分裂、leader 迁移。无论在上游还是下游，同一快照下的总额都是 1000。',
@@ -15,7 +15,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-follow': {
-    english: '152aa735',
+    english: 'a9c48f24',
     title: '一个事务：从 BEGIN 到 MySQL',
     shows:
       '按 TiDB 的默认配置，转账在 leader 内存中锁住两行，经一轮 Raft 即可提交。第二笔转账需要等锁，第三笔只涉及一个 Region，使用一阶段提交。',
@@ -23,33 +23,34 @@ export const TXN_STORIES_ZH = {
       start: '账户分布在 3 个 Region。事务 “pay” 即将从账户 2 向账户 5 转账 7。',
       locked: '每条 UPDATE 先锁住对应的行。锁只存于 leader 内存，无需经过 Raft。',
       waits: '“rent” 也要修改账户 5，在 store 上等锁。',
-      committed: '两个 prewrite 都已写入多数派，转账即告提交。待各 Region 的水位越过后才会同步到 MySQL。',
+      committed:
+        '两个 prewrite 都已写入多数派，转账即告提交。待各 Region 的 resolved ts 越过后才会同步到 MySQL。',
       repeated: '“rent” 用更新的时间戳重试语句，因此是在 “pay” 的结果上累加。',
-      'on-its-way': 'capture 已收到 “pay” 的变更，等水位越过其 commit ts 后写入 MySQL。',
-      arrived: '水位已越过，“pay” 和 “rent” 都已写入 MySQL。',
+      'on-its-way': 'capture 已收到 “pay” 的变更，等 resolved ts 越过其 commit ts 后写入 MySQL。',
+      arrived: 'resolved ts 已越过，“pay” 和 “rent” 都已写入 MySQL。',
       tip: '第三笔转账 “tip” 锁住账户 0 和 1。',
-      'one-phase': '“tip” 只涉及一个 Region，一条日志即可提交，不会有锁卡住水位。',
+      'one-phase': '“tip” 只涉及一个 Region，一条日志即可提交，不会有锁卡住 resolved ts。',
       drained: '3 笔转账都已同步到 MySQL。',
     },
   },
   'txn-long-or-large': {
-    english: '81bfc7',
+    english: '2b37e988',
     title: '长事务与大事务',
     shows:
       '长事务和大事务，哪个会造成同步延迟？长事务不会，因为悲观锁不阻止 resolved ts 推进。大事务则从第一次 prewrite 到最后一次提交都会卡住 resolved ts，之后 sink 才能写入；这一步在这里几乎不耗时，实际可能需要几分钟。本例中 250 批数据逐批发送，可用区之间延迟 7 ms。',
     beats: {
       start: '“long” 将锁住一行且迟迟不提交，“large” 将改写 250 行。',
-      long: '水位越过了 “long” 的锁：悲观锁只阻塞对同一行的写入。',
-      locked: '“large” 已锁住所有行，水位同样不受影响。',
-      held: '长事务不影响水位，大事务却卡住了 Region 2，整个 changefeed 随之等待。',
+      long: 'resolved ts 越过了 “long” 的锁：悲观锁只阻塞对同一行的写入。',
+      locked: '“large” 已锁住所有行，resolved ts 同样不受影响。',
+      held: '长事务不影响 resolved ts，大事务却卡住了 Region 2，整个 changefeed 随之等待。',
       asked: 'capture 检查这些锁，发现事务仍在运行，只能等待。换一个 capture 也一样。',
-      committed: '“large” 已提交。最后一把锁释放后水位上升，changefeed 追上进度。',
+      committed: '“large” 已提交。最后一把锁释放后 resolved ts 恢复推进，changefeed 追上进度。',
       'caught-up': 'changefeed 已追上进度，无需等待 “long”。',
       drained: '“long” 持续 12 秒，没有造成延迟。“large” 造成的延迟一直持续到提交完成、sink 写完为止。',
     },
   },
   'txn-deadlock': {
-    english: 'ba0cc83e',
+    english: '561a80ad',
     title: '两笔转账发生死锁',
     shows:
       '两个事务各锁住一个账户，又都请求对方的账户。死锁检测器位于第一个 Region 的 leader 上，会让形成环的那个请求失败。',
@@ -63,8 +64,8 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-fair-queue': {
-    english: 'eeb8661d',
-    title: '热点行上的公平队列',
+    english: '6bea62ab',
+    title: '热点行上的公平锁',
     shows:
       '开启公平锁后，锁释放时直接交给最早开始的等待事务，其余事务继续排队。随后八个线程争抢四行。可在“如果……？”中查看关闭公平锁的结果。',
     beats: {
@@ -79,7 +80,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-locks-move': {
-    english: '181f10da',
+    english: 'c16bcee1',
     title: '分裂、迁移和合并时保留锁',
     shows:
       '事务的锁只存在于 leader 内存中。分裂时锁交给新 Region；迁移 leader 或合并之前，leader 会先把锁写入 Raft 日志。',
@@ -98,7 +99,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-lock-lost': {
-    english: 'fa5bf4d4',
+    english: '679b39e4',
     title: '宕机丢锁，但不丢更新',
     shows:
       'store 宕机，内存中的两把悲观锁丢失。第一行没有被其他事务修改，仍可提交；第二行已被修改，事务报 PessimisticLockNotFound。',
@@ -114,21 +115,21 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-large-sink': {
-    english: 'bfa6951d',
+    english: '6c649e5d',
     title: '大事务：拆分还是整体写入',
     shows:
       '一个 3 MB 的事务同步到两个数据库。sink 默认按 256 KiB 拆分，因此在第一个库中可能查到半个事务。TiCDC 借此并行写入，降低延迟和内存占用；这里数据库写行不耗时，所以看不出收益。第二个库设置了 transaction-atomicity=table，事务整体写入。',
     beats: {
       start: '两个 changefeed 同步同一张表。“large” 将改写 200 行，每行 16 KiB。',
       begun: '“large” 锁住这些行，并发出 prewrite。',
-      committed: '“large” 已提交，等水位越过后由 capture 发往下游。',
+      committed: '“large” 已提交，等 resolved ts 越过后由 capture 发往下游。',
       pieces: '写入 mysql-1 时按 256 KiB 拆分，写入 mysql-2 时是一个事务。',
       arrived: '最后一部分也已写入。',
       drained: '两个库的数据已一致。只有在 mysql-1 上曾可能查到不完整的 “large”。',
     },
   },
   'old-observation': {
-    english: 'e6b35ccf',
+    english: 'f2e5306c',
     title: '上一次订阅遗留的事件',
     shows:
       'store 1 的 CDC endpoint 积压期间，capture 退订又重新订阅，带旧 observe id 的事件排在其后，最后几条是再也等不到提交事件的锁。endpoint 以新快照为准，丢弃这些事件（R-OBSERVE-ID），否则会一直跟踪这些锁，resolved ts 永远无法推进。',
@@ -143,7 +144,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'half-committed': {
-    english: 'ddb363ac',
+    english: 'ca3c5fd4',
     title: '两阶段提交：客户端中途崩溃',
     shows:
       'primary 的提交请求还在途中，客户端就崩溃了。事务状态只由 primary 决定（R-TXN-PRIMARY-FIRST），其他 key 不会先提交，因此遇到锁的一方可以整体回滚。关闭该规则后，账户 1 提交而账户 0 没有，转账只完成一半。',
@@ -158,7 +159,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'late-lock': {
-    english: 'ba33399f',
+    english: 'a11684d',
     title: 'prewrite 晚于回滚到达',
     shows:
       'primary 的 prewrite 延迟过久，读请求遇到另一把锁，检查 primary 后回滚了事务。回滚记录（R-TXN-ROLLBACK-RECORD）会拒绝迟到的 prewrite。关闭该规则后，prewrite 成功、客户端提交，转账却少了一半。',
@@ -174,12 +175,12 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-lock-holds-resolved-ts': {
-    english: '4a53fc6e',
+    english: 'be638765',
     title: '残留锁卡住 resolved ts',
     shows:
       '客户端与 store 1 断连，并在持有锁时崩溃。相关 Region 的 resolved ts 停在最早的锁之前，直到其他事务发现锁已过期并将其回滚。',
     beats: {
-      start: '8 个线程在 2 个 Region 的 8 个账户间转账。注意水位图中的两个 resolved ts。',
+      start: '8 个线程在 2 个 Region 的 8 个账户间转账。注意观察两个 Region 的 resolved ts。',
       dead: '客户端崩溃。store 无法判断事务是否还会提交，只能保留锁，resolved ts 停止推进。',
       back: '客户端重启，遇到自己留下的锁。这些锁要等 3 秒过期后才能清理。',
       resolved: '锁已过期，primary 连同整个事务被回滚，resolved ts 恢复推进。',
@@ -187,7 +188,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'stuck-lock': {
-    english: '71e982b4',
+    english: '951727f2',
     title: 'capture 清理残留锁',
     shows:
       '客户端持锁时崩溃，此后无人再读这些 key，残留锁卡住了 resolved ts 和整个 changefeed。capture 会扫描停滞 Region 的锁，检查 primary，只回滚已过期的事务（R-RESOLVE-STUCK-LOCKS）。关闭该规则后，resolved ts 将永远停滞。',
@@ -202,7 +203,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'async-commit': {
-    english: '1e7526c2',
+    english: 'dce4cc10',
     title: '异步提交：加锁完成即提交',
     shows:
       '使用异步提交时，所有锁写入后事务即告提交，commit ts 取各锁 min_commit_ts 的最大值。store 保证该值大于之前的读请求和 resolved ts，且锁在写入日志前就对读可见。store 1 的存储层将卡顿 1 秒，期间由 R-TXN-MAX-TS、R-TXN-MEMORY-LOCK 和 R-TXN-TRACK-LOCKS 保证读取和同步的正确性。',
@@ -214,7 +215,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'locks-before-feed': {
-    english: '80fc20be',
+    english: 'eb418268',
     title: '早于 changefeed 的锁',
     shows:
       '客户端的请求近 1 秒才到达 store 1，因此持锁时间长，commit ts 到达时也已过时。此时创建 changefeed，增量扫描先读取已有的锁（R-TXN-SCAN-LOCKS），再跟踪新锁（R-TXN-TRACK-LOCKS），从而保证 resolved ts 不越过锁，提交时也能拿到对应的值。',

@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const ZONE_STORIES_ZH = {
   'fr-three-az-learners': {
-    english: 'e8093f7',
+    english: 'a903973f',
     title: 'Follower Replication：每个可用区只发一份',
     shows:
       '每个可用区有一个 voter 和一个 TiFlash learner。通常 leader 要向其他可用区的 4 个副本分别发送日志，这些流量都要计费。这里每个可用区只发一份，由当地的 voter（即 agent）转发。跨区流量减半，learner 的延迟增加不到 1 毫秒。',
@@ -14,7 +14,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-2-2-1': {
-    english: '9d38d3b4',
+    english: 'ccb0d94',
     title: '三可用区五副本',
     shows:
       '可用区 1、2 各有 2 个 voter，可用区 3 有 1 个。leader 在可用区 1 时，跨区发送从 3 份减为 2 份；同区 2 个副本加上最快的远端副本即构成多数派，提交延迟不变。leader 在可用区 3 时，则从 4 份减为 2 份。',
@@ -25,7 +25,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-agent-crash': {
-    english: '6cf98189',
+    english: '9d40215b',
     title: 'agent 宕机',
     shows:
       '负责向 store 4 转发的 store 3 宕机，未转发的日志丢失，leader 却以为还在途中。store 4 拒绝下一次追加后，leader 在两个往返内补齐缺口，并改为直接发送。已确认的写入不会丢失。',
@@ -36,7 +36,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-agent-partition': {
-    english: '7c6fc6ac',
+    english: '4fe984ea',
     title: 'agent 被网络隔离',
     shows:
       'leader 与 store 3 之间的链路静默丢包。leader 仍让 store 3 转发，正常的 store 4 因此收不到日志，只能靠每次心跳补齐，直到 leader 放弃 store 3。这是提案中的设计；设置 config.replication.afterMiss=direct 后，首次出现缺口就改为直接发送。',
@@ -47,7 +47,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-async-fetch': {
-    english: 'ddafd687',
+    english: 'a0d89b46',
     title: 'agent 从磁盘读取日志',
     shows:
       'store 5 宕机 2 秒，落后数百条日志。leader 让同区的 store 2 补发，而这些日志需要先从磁盘读出。TiKV 会丢弃非 leader 副本的这类读取结果。设置 config.replication.logReads=dropped 后补发不会成功，下次心跳时 leader 只能全部跨区重发。',
@@ -58,7 +58,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-zone-change': {
-    english: '5d16d3be',
+    english: 'ce730f5b',
     title: '副本迁移与 label 配置错误',
     shows:
       '副本从可用区 2 迁到可用区 3，agent 随之调整。随后 store 6 被误标为与 leader 同区，各 store 从 PD 更新 label 后，leader 改为直接向其发送。由谁转发取决于 label，流量费用却取决于机器的实际位置。',
@@ -70,8 +70,8 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-vs-leader': {
-    english: '2af4c9f3',
-    title: '区内转发让流量费减半',
+    english: '78798f7a',
+    title: '区内转发让跨区流量减半',
     shows:
       '3 个 voter 和 3 个 learner 承受稳定负载，对比是否开启 Follower Replication（config.replication.mode）。写入延迟不变，跨区流量减半，代价是远端 learner 多一跳区内延迟。',
     beats: {
@@ -81,7 +81,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-late-read': {
-    english: 'f94798c5',
+    english: '8dd753dd',
     title: '为已退位的 leader 转发',
     shows:
       'store 5 恢复后，leader（store 1）让 store 2 补发日志，读盘需要 4 秒。期间 store 1 宕机、store 3 当选，该请求随之作废（R-RELAY-TERM）。若仍然发送，store 5 会跟随旧 leader，可能覆盖新 leader 依赖的日志。',
@@ -94,7 +94,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-trouble': {
-    english: '96b5b2a8',
+    english: 'b59dfb4a',
     title: '演练场：Follower Replication',
     shows:
       '3 个可用区共 5 个 voter 和 1 个 learner。日志保留得很少，宕机过的副本需要从同区获取快照。用 sweep --nemesis 运行时，agent 会宕机、被隔离或被标错 label，最终所有副本的日志和数据必须一致。',
@@ -105,7 +105,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-own-ack': {
-    english: 'a0029591',
+    english: '96e5c152',
     title: 'agent 不得代替其他副本确认',
     shows:
       'store 3 负责向 store 4 转发，但两者断连，其他 follower 也不可达。副本只能为自己确认（R-RELAY-OWN-ACK）。若 store 3 代为确认，leader 会误以为达到多数派，下一任 leader 就会缺少已确认的写入。',
