@@ -55,7 +55,7 @@ describe('the first story', () => {
     expect(at(6.5).plain).toMatch(
       /^Store 3 has crashed\. Six writes stalled, the slowest for 1\.3 s\. Lag peaked at 2\.\d s\. No writes were lost\.$/,
     );
-    expect(at(7.1).plain).toMatch(/^Store 3 is back\. Your turn/);
+    expect(at(7.1).plain).toMatch(/^Store 3 is back up\. Your turn/);
   });
 
   it('follows one write under the checkpoint before the store dies', () => {
