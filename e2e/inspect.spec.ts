@@ -41,7 +41,7 @@ test('a question is answered from a pasted text, and answers lead to stories', a
   await press(page, 'Try an example');
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
-  await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka broker' })).toBeVisible();
   await paste(page, TROUBLESHOOTING_TEST_CASES.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'What is blocking barriers' }).getByRole('button').click();
   await expect(page).toHaveURL(/#\/ckpt-slow-view(\?|$)/);

@@ -43,7 +43,7 @@ test('Enter runs the highlighted row of the palette', async ({ page }) => {
   await page.keyboard.press('ControlOrMeta+k');
   await page.locator('[cmdk-input]').fill('put key=disaster value=1');
   await expect(highlighted).toContainText('put key=disaster');
-  await page.locator('[cmdk-input]').fill('a disaster without preparation');
+  await page.locator('[cmdk-input]').fill('a disaster with no recovery plan');
   await expect(highlighted).toContainText('A disaster with no recovery plan');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/dr-nothing/);
