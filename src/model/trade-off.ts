@@ -41,7 +41,7 @@ export type TradeOffPointFigures = Readonly<Record<PlottedFigureId, number | nul
 
 export type CurveKind = 'own' | 'baseline' | 'hlc';
 
-/** The status of a point of a trade-off chart: the first of these that applies (docs/guides/trade-offs.md#bad-points). */
+/** The status of a point of a trade-off chart: the first of these that applies (docs/guides/trade-offs.md#failed-runs). */
 export type TradeOffPointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
 
 export type TradeOffStatusReason = OutcomeStatement | WaitStatement | TradeOffRemark;
