@@ -66,7 +66,7 @@ export type RawEvent =
       key: string;
       error: ClientFailure;
     }
-  /** No definite answer came: the write may or may not have happened (docs/protocols/raw-writes.md#lost-answers). */
+  /** No definite answer came: the write may or may not have happened (docs/protocols/raw-writes.md#lost-responses). */
   | {
       kind: 'client.unknown';
       client: ProcessId;

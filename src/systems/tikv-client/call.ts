@@ -59,7 +59,7 @@ export class Call {
   attempts = 0;
   /** The number of NotLeader errors with a leader hint so far. Only the first hint is followed without a backoff. */
   hints = 0;
-  /** True if an attempt may have been executed although no response arrived (docs/protocols/raw-writes.md#lost-answers). */
+  /** True if an attempt may have been executed although no response arrived (docs/protocols/raw-writes.md#lost-responses). */
   undetermined = false;
   /** Incremented at every backoff, so that the timer of an earlier backoff is ignored. */
   wake = 0;

@@ -153,7 +153,7 @@ export interface HibernateAnswer extends Message {
 
 /**
  * Marks an error for a proposed write whose outcome the peer never learned: the write may be committed. A real store returns RegionNotFound
- * and StaleCommand without this flag (docs/protocols/raw-writes.md#lost-answers).
+ * and StaleCommand without this flag (docs/protocols/raw-writes.md#lost-responses).
  */
 interface MaybeCommitted {
   readonly undetermined?: boolean;
