@@ -52,7 +52,7 @@ export function knownBugsPage(): string {
     [
       'In the page, **Lessons and scenarios** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its scenario.',
       table(
-        ['bug', 'what happened', 'story'],
+        ['bug', 'what happened', 'scenario'],
         KNOWN_BUGS.map(({ reports, happened, stories }) => [
           reports.join(', '),
           prose(happened),

@@ -35,7 +35,7 @@ function ruleSection({ id, words, guards, story, given = [], source, initially, 
       Default: initially === 'off' ? '**off**' : '',
       Needs: needs === undefined ? '' : FEATURES[needs],
       'Guarded by': guards.map((check) => linkTo('checks.md', check)).join(', ') || 'no check',
-      Story: story === '' ? 'none' : shown,
+      Scenario: story === '' ? 'none' : shown,
       Source: prose(source),
     }),
   ];
