@@ -12,6 +12,7 @@ import {
 } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { isFullScreen } from '../base/full-screen.ts';
+import { isSpaceAfterClick, isSpaceForControl } from '../base/space-key.ts';
 
 /**
  * Where a lesson's Continue button leads after the end, and its Back button before the start. Without `onward`, the last button usually
@@ -104,15 +105,12 @@ function useKeys({ isOpen }: Lesson, go: () => void, back: () => void): void {
   const handleKeyDown = useEffectEvent((event: KeyboardEvent) => {
     const { key, target, altKey, ctrlKey, metaKey } = event;
     const direction = DIRECTION_BY_KEY[key];
-    const keyOwnerSelector = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
-    if (direction === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
+    const isTaken = isSpaceForControl(event) || (event.defaultPrevented && !isSpaceAfterClick(event));
+    if (direction === undefined || isTaken || altKey || ctrlKey || metaKey) return;
     // In full screen, a presenter's remote (Page Up and Down) always works: a speaker cannot move the focus, and needs the remote after the
     // last lesson has ended too.
     const isPresenterKey = key.startsWith('Page') && isFullScreen();
-    if (
-      !isPresenterKey &&
-      (!isOpen || (target instanceof Element && target.closest(keyOwnerSelector) !== null))
-    )
+    if (!isPresenterKey && (!isOpen || (target instanceof Element && target.closest(HAS_OWN_KEYS) !== null)))
       return;
     event.preventDefault();
     event.stopImmediatePropagation();

@@ -1,5 +1,6 @@
 import { Fragment, Suspense, useEffect } from 'react';
 import type { ComponentType, ReactNode } from 'react';
+import { installSpaceGuard } from '../base/space-key.ts';
 import { Dock } from '../dock/dock.tsx';
 import { brokenRuleOf, screenHidesRun, RUN_SCREEN } from '../state/screen.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
@@ -55,7 +56,12 @@ const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
 
 export function AppShell({ page }: { page: Page }) {
   useEffect(() => {
-    const removers = [installKeyboardShortcuts(page), installPresenterKeys(page), installDoubleClickGuard()];
+    const removers = [
+      installKeyboardShortcuts(page),
+      installPresenterKeys(page),
+      installDoubleClickGuard(),
+      installSpaceGuard(),
+    ];
     return () => removers.forEach((remove) => remove());
   }, [page]);
   return (

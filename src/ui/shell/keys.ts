@@ -11,6 +11,7 @@ import type { UiStore } from '../state/store.ts';
 import { showTool, showView, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
+import { isSpaceAfterClick, isSpaceForControl } from '../base/space-key.ts';
 import { stripEndTimeOf } from '../transport/layout-strip.ts';
 
 /**
@@ -143,18 +144,18 @@ function isLetter({ code, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
 const KEEPS_KEYS =
   'input:not([type=range]), textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]';
 
-/**
- * True if the key belongs to the focused element: a text field, an open dialog or menu, or a control that uses the key. The cluster
- * diagram's buttons use only Enter, not Space.
- */
+/** A dialog that covers the run. A popover has the same role, but also names the side on which it opens. */
+const MODAL = '[role=dialog]:not([data-side]), [role=alertdialog]';
+
+/** True if the key belongs to the focused element: a text field, an open dialog or menu, or a control that uses the key. */
 function busy(event: KeyboardEvent): boolean {
   const target = event.target;
   if (!(target instanceof Element)) return false;
+  if (isSpaceAfterClick(event)) return target.closest(MODAL) !== null;
   if (target.closest(KEEPS_KEYS) !== null) return true;
   if (target.matches('[type=range]')) return /^(Arrow|Page|Home|End)/.test(event.code);
   if (target.hasAttribute('data-scrolls')) return event.code.startsWith('Arrow');
-  const control = target.closest('button, a, [role=tab], [role=switch]');
-  return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
+  return isSpaceForControl(event);
 }
 
 /** Focuses the element of the first selector that matches anything on the page. */
