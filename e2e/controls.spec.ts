@@ -102,3 +102,41 @@ test('turning a narrow phone, or undoing a zoom, does not hang the page', async 
   }
   await expect(page.locator('[data-verb=split]')).toBeVisible();
 });
+
+test('Space pauses after a click, and presses a button that Tab has reached', async ({ page }) => {
+  await openAt(page, 'first-light', '2s');
+  const verb = (id: string) => page.locator(`[data-verb=${id}]`);
+  const kills = async () => (await actionsOf(page)).filter((action) => action.startsWith('kill'));
+  const playButton = page.locator('.story-play');
+  await verb('kill').click();
+  await expect(playButton).toHaveAccessibleName('Pause');
+  const afterClick = await kills();
+  await page.keyboard.press('Space');
+  await expect(playButton).toHaveAccessibleName('Play');
+  // The palette returns the focus to the clicked button.
+  await page.keyboard.press('Control+k');
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(verb('kill')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(playButton).toHaveAccessibleName('Pause');
+  expect(await kills()).toEqual(afterClick);
+
+  await page.keyboard.press('Shift+Tab');
+  await page.keyboard.press('Tab');
+  await expect(verb('kill')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect.poll(kills).toHaveLength(afterClick.length + 1);
+});
+
+test('the palette takes an action in plain words, and says what exists', async ({ page }) => {
+  await openAt(page, 'first-light', '2s');
+  await page.keyboard.press('Control+k');
+  const palette = page.getByRole('dialog');
+  await palette.getByRole('combobox').fill('kill store 4');
+  await expect(palette.getByRole('alert')).toContainText(/no process "store-4".*store-3/);
+  await palette.getByRole('combobox').fill('put hello world');
+  await expect(palette.getByRole('option').first()).toContainText('put key=hello value=world');
+  await page.keyboard.press('Enter');
+  await expect.poll(() => actionsOf(page)).toContain('put key=hello value=world');
+});

@@ -1,17 +1,18 @@
 import { Command } from 'cmdk';
-import { useMemo, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import { localizedStorySearch } from '../base/story-search.ts';
 import { usePage } from '../state/context.ts';
+import { isRunReady } from '../state/store.ts';
 import { say, tell } from '../strings/index.ts';
 import { type CommandPaletteRow, mergeRepeatedRows, searchTextOfPaletteRow } from './palette-rows.ts';
 import { parseTypedAction } from './form/field-texts.ts';
 import { fetchActionRefusals, useCheckedOfferedActions } from './check-offered-actions.ts';
+import { actionTextOfPhrase } from './palette-phrase.ts';
 import { isMeant, rankPaletteRows } from './palette-rank.ts';
 
-/** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
+/** The value of the palette row that runs the typed text. When shown it is the first row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
 
 /** The value of a palette row that does nothing. It comes first while only stories match, so that Enter opens none by accident. */
@@ -43,9 +44,9 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
   // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(() => mergeRepeatedRows(choices));
   const actions = useVerdicts(entries);
-  const parsedAction = parseTypedAction(text);
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
-  const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (parsedAction.ok && text.endsWith(' '));
+  const looksTyped =
+    /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (text.endsWith(' ') && parseTypedAction(text).ok);
   const [search] = useState(localizedStorySearch);
   // Offer only stories that match the whole search text.
   const stories = useMemo(
@@ -53,6 +54,9 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
     [search, text],
   );
   const rows = rankPaletteRows(actions, text, stories);
+  const hasMatch = rows[0] !== undefined && isMeant(rows[0], text);
+  const phrased = looksTyped || hasMatch ? null : actionTextOfPhrase(text, store.getState().commands);
+  const actionText = looksTyped ? text.trim() : phrased;
   const isSearch = text.trim() !== '';
   const groupOrder = isSearch
     ? rows.map(({ group }) => group)
@@ -90,16 +94,16 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
         className="h-[48px] w-full border-b border-line bg-transparent px-4 text-[15px] text-ellipsis outline-none placeholder:text-ink-3"
       />
       <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
-        {looksTyped ? (
+        {actionText !== null ? (
           <TypedRow
-            text={text.trim()}
-            action={parsedAction}
+            text={actionText}
+            checksAtOnce={phrased !== null}
             onTyped={onTyped && ((action) => onTyped(action, hasShift.current))}
           />
         ) : (
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
         )}
-        {!looksTyped && rows[0] !== undefined && !isMeant(rows[0], text) && (
+        {actionText === null && rows.length > 0 && !hasMatch && (
           <Command.Item value={NO_COMMAND} className="menu-item offer-item" data-impossible="">
             {say.palette.onlyStories}
           </Command.Item>
@@ -110,25 +114,11 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
           return (
             <Command.Group key={group} heading={say.palette.groups[group]} className="palette-group">
               {groupRows.map((action) => (
-                <Command.Item
+                <ChoiceRow
                   key={searchTextOfPaletteRow(action)}
-                  value={searchTextOfPaletteRow(action)}
-                  // The best match stays selected even if it is impossible, so that Enter does not take the next row in its place.
-                  disabled={action.impossible !== '' && !(isSearch && action === rows[0])}
-                  data-impossible={action.impossible !== '' || undefined}
-                  onSelect={() => action.impossible === '' && action.run()}
-                  className="menu-item offer-item"
-                  title={action.impossible}
-                >
-                  <span className="flex items-baseline gap-3">
-                    <span className="min-w-0 flex-1 truncate">{action.words}</span>
-                    {/* The label matters more than the hint, so a narrow page hides the hint and gives the label the whole line. */}
-                    <span className="num max-w-[45%] shrink-0 truncate text-2xs text-ink-3 max-tablet-sm:hidden">
-                      {action.hint}
-                    </span>
-                  </span>
-                  <span className="truncate text-2xs leading-[14px]">{action.impossible}</span>
-                </Command.Item>
+                  action={action}
+                  isBest={isSearch && action === rows[0]}
+                />
               ))}
             </Command.Group>
           );
@@ -138,19 +128,52 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
   );
 }
 
+function ChoiceRow({ action, isBest }: { action: CommandPaletteRow; isBest: boolean }) {
+  return (
+    <Command.Item
+      value={searchTextOfPaletteRow(action)}
+      // The best match stays selected even if it is impossible, so that Enter does not take the next row in its place.
+      disabled={action.impossible !== '' && !isBest}
+      data-impossible={action.impossible !== '' || undefined}
+      onSelect={() => action.impossible === '' && action.run()}
+      className="menu-item offer-item"
+      title={action.impossible}
+    >
+      <span className="flex items-baseline gap-3">
+        <span className="min-w-0 flex-1 truncate">{action.words}</span>
+        {/* The label matters more than the hint, so a narrow page hides the hint and gives the label the whole line. */}
+        <span className="num max-w-[45%] shrink-0 truncate text-2xs text-ink-3 max-tablet-sm:hidden">
+          {action.hint}
+        </span>
+      </span>
+      <span className="truncate text-2xs leading-[14px]">{action.impossible}</span>
+    </Command.Item>
+  );
+}
+
 /** The row that runs a typed action, or says why it cannot be run. */
 function TypedRow({
   text,
-  action,
+  checksAtOnce,
   onTyped,
 }: {
   text: string;
-  action: Result<Action>;
+  /** True to ask the engine before Enter is pressed, so that a search for something that does not exist says what does. */
+  checksAtOnce: boolean;
   onTyped: ((action: Action) => void) | null;
 }) {
   const page = usePage();
   const [refused, setRefused] = useState<{ text: string; why: string } | null>(null);
   const isAsking = useRef(false);
+  const action = useMemo(() => parseTypedAction(text), [text]);
+  const isChecked = checksAtOnce && onTyped !== null;
+  useEffect(() => {
+    if (!isChecked || !action.ok || !isRunReady(page.store.getState())) return;
+    fetchActionRefusals(page, [action.value]).then(
+      ([why]) => setRefused(why ? { text, why: tell(why) } : null),
+      page.crashed,
+    );
+  }, [page, text, action, isChecked]);
   const run = async () => {
     if (!action.ok || onTyped === null || isAsking.current) return;
     isAsking.current = true;
