@@ -142,3 +142,12 @@ test('a list of keys or pairs drops the spaces around its parts', () => {
   expect(typed('pairs', ' a=1, b = x = y ')).toEqual({ ok: true, value: 'a=1,b=x = y' });
   expect(typed('keys', 'a, b c ,d')).toEqual({ ok: true, value: 'a,b c,d' });
 });
+
+test('an empty key field is refused, unless the command’s text gave the empty key', () => {
+  const entries = { key: '', value: 'v' };
+  expect(actionFromFieldTexts({ do: 'put' }, entries, frame)).toMatchObject({
+    error: { key: expect.stringContaining('Enter a key') },
+  });
+  expect(actionFromFieldTexts({ do: 'put', ...entries }, entries, frame).ok).toBe(true);
+  expect(actionFromFieldTexts({ do: 'scan' }, { from: '', to: '' }, frame).ok).toBe(true);
+});

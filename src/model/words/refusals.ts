@@ -184,6 +184,7 @@ export type RefusalSentences = {
   'no.moment': [action: string, at: SimTime, untilUs: SimTime];
 
   'no.fault': [id: string];
+  'no.faults': [reason: AnyStatement];
   'no.link-to-itself': [process: ProcessId];
   'no.talk': [from: ProcessId, to: ProcessId, through: ProcessId];
   'no.disk-of': [process: ProcessId, all: string];
@@ -440,6 +441,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     `${process} cannot return the error ${error}; expected one of ${all}`,
   'no.target-metadata': (process) =>
     `${process} is a database, and does not receive metadata; expected on=all, rows or schema-changes`,
+  'no.faults': (reason) =>
+    `${reason}, nor any other; start one first, as in: fault id=f1 fault=slow-disk process=store-1`,
   'no.fault-twice': (id) => `a fault ${JSON.stringify(id)} is already active; heal it or use another ID`,
   'no.fault-kind': (kind, all) => `no fault ${JSON.stringify(kind)}; there are ${all}`,
   'no.fault-parameter': (kind, name, all) =>

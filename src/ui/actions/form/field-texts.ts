@@ -76,6 +76,9 @@ export function actionFromFieldTexts(
 function readField(draft: DraftAction, field: FormField, text: string, frame: Frame): Result<FormFieldValue> {
   if (text === '' && dropdownOptionsForField(actionOrFaultKind(draft), field, frame) !== null)
     return fail(formStrings().expected.choice);
+  // TiKV accepts the empty key, but an empty field is an oversight. The command's text can still give that key, as `key=""`.
+  if (text === '' && field.type === 'typedKey' && valuesOf(draft)[field.name] !== '')
+    return fail(expectedInputText(field));
   const parsedValue = parseFieldValue(field, text);
   return parsedValue.ok && isActionFieldInvalid(draft.do, field.name, parsedValue.value)
     ? fail(expectedInputText(field))
@@ -98,7 +101,7 @@ export function parseTypedAction(text: string): Result<Action> {
 export function fieldErrorsForRefusal(refusal: RefusalReason, action: Action, frame: Frame): FieldErrors {
   if (typeof refusal === 'string') return { '': refusal };
   const values = valuesOf(action);
-  const refusalParts: readonly unknown[] = refusal;
+  const refusalParts: readonly unknown[] = refusal[0] === 'no.but-one-of' ? refusal[1] : refusal;
   const mentionedFields = formFieldsForAction(action).filter(
     ({ name }) => name in values && refusalParts.includes(values[name]),
   );

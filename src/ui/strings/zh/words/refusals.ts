@@ -208,6 +208,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
     `此故障仅适用于 changefeed 下游的数据库、消息队列或 bucket，不适用于 ${process}；${all === '' ? '此集群没有这类下游' : `可选的有 ${all}`}`,
   'no.target-error': (process, error, all) => `${process} 不会返回错误 ${error}，可选的有 ${all}`,
   'no.target-metadata': (process) => `${process} 是数据库，不接收元数据，应为 on=all、rows 或 schema-changes`,
+  'no.faults': (reason) =>
+    `${reason}，也没有其他生效的故障；请先注入一个，例如 fault id=f1 fault=slow-disk process=store-1`,
   'no.fault-twice': (id) => `故障 ${JSON.stringify(id)} 已经生效，请先恢复该故障或使用其他 ID`,
   'no.fault-kind': (kind, all) => `故障类型 ${JSON.stringify(kind)} 不存在，可选的有 ${all}`,
   'no.fault-parameter': (kind, name, all) =>
