@@ -12,7 +12,7 @@ import { say } from '../strings/index.ts';
 
 /** The number of colours that distinguish transactions. The first is the accent colour. */
 export const TXN_COLOUR_COUNT = 4;
-/** The most transactions that are drawn besides the named ones and the followed one. Those that hold a resolved ts back are chosen first. */
+/** The most transactions that are drawn besides the named ones, the followed one and what they wait for. Those that hold a resolved ts back are chosen first. */
 const BLOCKING_MAX = 3;
 /**
  * The age from which a workload transaction is drawn merely for holding a lock: a younger lock would only flicker. `showsAll` draws the
@@ -71,6 +71,10 @@ export function drawnTxns(
   const chosenStartTss = knownTxns
     .filter((txn) => txn.name !== null || txnHasId(txn, followed))
     .map(({ startTs }) => startTs);
+  // Always draw what the chosen transactions wait for, directly or through others, or a wait would point at a row without a lock.
+  const awaitedTss = new Set(chosenStartTss);
+  for (const waiterTs of awaitedTss)
+    for (const { startTs, holderTs } of waits) if (startTs === waiterTs) awaitedTss.add(holderTs);
   const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= SHOWN_TXN_MIN_AGE_MS;
   const isShown = (ts: Ts) => showsAll || chosenStartTss.includes(ts) || isOld(ts);
   // Oldest first: the oldest lock is the first to hold the resolved ts back.
@@ -83,33 +87,31 @@ export function drawnTxns(
     ...lockOwnerTss.filter(isOld),
     ...waits.flatMap(({ startTs, holderTs }) => (isShown(holderTs) ? [holderTs, startTs] : [])),
     ...lockOwnerTss.slice(0, Number(showsAll)),
-  ].filter((ts) => !chosenStartTss.includes(ts));
+  ].filter((ts) => !awaitedTss.has(ts));
   let unnamedCount = 0;
-  return [...new Set([...chosenStartTss, ...[...new Set(blockingTss)].slice(0, BLOCKING_MAX)])].flatMap(
-    (startTs) => {
-      const belongsToTxn = (each: { readonly startTs: Ts }) => each.startTs === startTs;
-      const [txn, timeline, txnLocks] = [
-        open.find(belongsToTxn),
-        timelines.find(belongsToTxn),
-        locks.filter(belongsToTxn),
-      ];
-      if (txn === undefined && txnLocks.length === 0) return [];
-      const name = (txn ?? timeline)?.name ?? null;
-      return {
-        name,
-        startTs,
-        open: txn,
-        timeline,
-        locks: txnLocks,
-        leaderLocks: txnLocks.filter(isOnLeader),
-        colour: colourOfTxn(name, names, name === null ? unnamedCount++ : 0),
-        wait:
-          closingWaitOf(timeline, txnLocks) ??
-          waits.filter(belongsToTxn).map((wait) => ({ ...wait, isDeadlock: false }))[0],
-        holds: holders.filter(belongsToTxn).map(({ region }) => region),
-      };
-    },
-  );
+  return [...awaitedTss, ...[...new Set(blockingTss)].slice(0, BLOCKING_MAX)].flatMap((startTs) => {
+    const belongsToTxn = (each: { readonly startTs: Ts }) => each.startTs === startTs;
+    const [txn, timeline, txnLocks] = [
+      open.find(belongsToTxn),
+      timelines.find(belongsToTxn),
+      locks.filter(belongsToTxn),
+    ];
+    if (txn === undefined && txnLocks.length === 0) return [];
+    const name = (txn ?? timeline)?.name ?? null;
+    return {
+      name,
+      startTs,
+      open: txn,
+      timeline,
+      locks: txnLocks,
+      leaderLocks: txnLocks.filter(isOnLeader),
+      colour: colourOfTxn(name, names, name === null ? unnamedCount++ : 0),
+      wait:
+        closingWaitOf(timeline, txnLocks) ??
+        waits.filter(belongsToTxn).map((wait) => ({ ...wait, isDeadlock: false }))[0],
+      holds: holders.filter(belongsToTxn).map(({ region }) => region),
+    };
+  });
 }
 
 function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
