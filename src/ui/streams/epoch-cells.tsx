@@ -1,12 +1,11 @@
 import { Fragment, useEffect, useRef, type RefObject } from 'react';
 import type { StreamRow, ViewRow } from '../../model/streaming/rows.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { epochCellsThatFit } from './fit-epochs.ts';
+import { epochCellsThatFit, withNumbers } from './fit-epochs.ts';
 import './epochs.css';
 
-/** Shows a view's epochs, numbered by barrier: stacked with their states in a tall card, and otherwise as a horizontal strip. */
+/** Shows a view's epochs, under the numbers that queries and the log use: stacked with their states in a tall card, and otherwise as a horizontal strip. */
 export function EpochCells({
   stream,
   view,
@@ -20,12 +19,11 @@ export function EpochCells({
   const words = say.epochs.states;
   const strip = useRef<HTMLSpanElement>(null);
   const size = useSize(strip);
-  const numberOf = (epoch: number) => Math.round((epoch * US_PER_MS) / stream.params.barrierIntervalUs);
-  const digits = String(numberOf(view.epochs.at(-1)?.epoch ?? 0)).length;
-  const cells = isStacked || size.w === 0 ? view.epochs : epochCellsThatFit(view.epochs, read, digits, size);
+  const cells =
+    isStacked || size.w === 0 ? withNumbers(view.epochs) : epochCellsThatFit(view.epochs, read, size);
   return (
     <span ref={strip} className="epochs" data-stacked={isStacked || undefined} aria-hidden="true">
-      {cells.map(({ epoch, state, followsGap }) => (
+      {cells.map(({ epoch, state, followsGap, showsNumber }) => (
         <Fragment key={epoch}>
           {followsGap && <span>…</span>}
           <span
@@ -36,7 +34,7 @@ export function EpochCells({
             data-read={epoch === read || undefined}
             title={`${epoch} ${words[state]}`}
           >
-            <b className="font-semibold">{numberOf(epoch)}</b>
+            {showsNumber && <b className="font-semibold">{epoch}</b>}
             {isStacked && <span className="overflow-hidden text-ellipsis">{words[state]}</span>}
           </span>
         </Fragment>

@@ -9,18 +9,17 @@ function stripOf(first: number, committed: number, read?: number): string {
     state: first + i <= committed ? 'committed' : 'waits',
     followsGap: false,
   }));
-  return epochCellsThatFit(cells, read, String(first).length, { w: 140, h: 17 })
-    .map(({ epoch, followsGap }) => (followsGap ? `… ${epoch}` : epoch))
+  return epochCellsThatFit(cells, read, { w: 140, h: 17 })
+    .map(({ epoch, followsGap, showsNumber }) => `${followsGap ? '… ' : ''}${showsNumber ? epoch : '_'}`)
     .join(' ');
 }
 
-test('longer numbers leave room for fewer epochs', () => {
+test('if not all numbers fit, the newest commit and the epoch of a query keep theirs', () => {
   expect(stripOf(1, 8)).toBe('1 2 3 4 5 6 7 8');
-  expect(stripOf(11, 18)).toBe('13 14 15 16 17 18');
-  expect(stripOf(101, 108)).toBe('105 106 107 108');
+  expect(stripOf(1001, 1005)).toBe('_ _ _ _ 1005 _ _ _');
 });
 
-test('the newest commit and the epoch of a query stay', () => {
-  expect(stripOf(11, 12)).toBe('12 … 15 16 17 18');
-  expect(stripOf(11, 18, 11)).toBe('11 … 15 16 17 18');
+test('then the oldest cells are dropped, but not those two', () => {
+  expect(stripOf(1001, 1008, 1001)).toBe('1001 … _ _ _ 1008');
+  expect(stripOf(100_001, 100_002)).toBe('100002 _ _ _ _ _ _');
 });
