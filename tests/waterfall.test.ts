@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../src/base/assert.ts';
 import { createEngineCore } from '../src/engine/core.ts';
 import type { EngineCore } from '../src/engine/core.ts';
+import { buildMessageFlow, MessageFlowRecorder, messageRecordingEndTime } from '../src/engine/flow/index.ts';
 import { WriteReplay } from '../src/engine/waterfall/replay.ts';
 import { innermostChainLink } from '../src/model/cause.ts';
 import type { Action } from '../src/model/command.ts';
@@ -13,6 +14,8 @@ import { totalDurationOf } from '../src/model/waterfall.ts';
 import type { WriteLatencyWaterfall, WriteId } from '../src/model/waterfall.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { storyOf } from '../src/engine/testing.ts';
+import { isFlowWorthDrawing } from '../src/ui/messages/flow/action.ts';
+import { describeWrite } from '../src/ui/messages/flow/write.ts';
 import { waterfallRowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/write-text.ts';
 import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
@@ -252,3 +255,21 @@ test('a replay that keeps up with the run ends like one made afterwards, and cha
   expect(playing.fingerprint).toBe(core.fingerprint);
   expect(replay(core, { ...write, at: write.at + 1 })).toBeNull();
 });
+
+test.each(['a-store-dies', 'txn-bank'])(
+  'the sequence diagram of a write in %s has its own attempts',
+  (story) => {
+    const { core, write } = after(story, 3.7 * S, { do: 'kill', process: 'store-1' });
+    const described = describeWrite(write);
+    const recorder = new MessageFlowRecorder(core.copyAt(write.at - 1));
+    while (!recorder.advance(messageRecordingEndTime(described.spec), 1_000));
+    const flow = buildMessageFlow(described.spec, recorder.recording);
+    const drawn = flow.arrows.filter(({ content }) => content.of.includes('NotLeader'));
+    const listed = write.rows.filter((row) => waterfallRowName(row).includes('NotLeader'));
+    const total = (each: readonly { count: number }[]) => each.reduce((sum, { count }) => sum + count, 0);
+    expect(total(listed)).toBeGreaterThan(3);
+    expect(total(drawn)).toBe(total(listed));
+    expect(isFlowWorthDrawing(described, flow)).toBe(true);
+    if (write.op !== 'txn') expect(flow.arrows.map(({ content }) => content.name)).toContain('MsgAppend');
+  },
+);

@@ -23,6 +23,8 @@ export interface MessageFlowSpec {
   readonly from: SimTime;
   /** The steps of the command. `record` is the number of the trace record in which a step was found, if known. */
   readonly steps: readonly { readonly at: SimTime; readonly record?: number }[];
+  /** Set to draw one write instead of a command: the number of its request. `action` then only names its key. */
+  readonly request?: number;
   /** The write that was timed to run into the command, and when it ended, if it has. */
   readonly testWrite?: { readonly key: string; readonly endedAt: SimTime | null };
 }

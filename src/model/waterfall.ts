@@ -4,6 +4,7 @@ import type { WriteRow } from './journal.ts';
 import type { WriteResultKind } from './request.ts';
 import type { SimTime } from './time.ts';
 import type { TxnPhase } from './txn.ts';
+import type { WaitChainLink } from './words/causes.ts';
 import type { ClientFailure } from './words/clients.ts';
 
 /** Identifies a write. It includes the start time, because the statements and attempts of a transaction share one request number. */
@@ -68,6 +69,8 @@ export interface LagRow {
   /** True if this part of the lag was caused by something broken or stopped, rather than by a recovery step or ordinary work. */
   readonly isFailure: boolean;
   readonly bars: readonly TimeInterval[];
+  /** What the cause blocked, such as the election in a Region, and for about how long. The earliest comes first. */
+  readonly blocked: readonly { readonly link: WaitChainLink; readonly us: number }[];
 }
 
 /** A breakdown of a lag by cause. The bars of all rows cover the `us` before `at`, without a gap or an overlap. */

@@ -3,6 +3,7 @@ import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
+import type { ProposedEntry } from '../experiment/write-steps.ts';
 import { messageSummarizer } from './content.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 import { messagePartsOf } from './parts.ts';
@@ -87,6 +88,29 @@ export function chooseMessagesOfTxn(
   choice.addReplies(Infinity);
   choice.addCopies(subject.learners ?? []);
   return withoutStrays(choice.parts);
+}
+
+/**
+ * Chooses the messages of one write: each request of its client with the reply, and the appends and acks of the log entries that were
+ * proposed for it. `records` are the trace records that name the write's request.
+ */
+export function chooseMessagesOfWrite(
+  items: readonly RecordedQueueItem[],
+  subject: MessageFlowScope,
+  request: number,
+  records: readonly TraceRecord[],
+  [from, to]: readonly [SimTime, SimTime],
+): MessagePart[] {
+  const choice = new Choice(items, subject, from);
+  choice.addMatching(
+    ({ family, item, at }) =>
+      family === 'client' &&
+      at <= to &&
+      valuesAtFieldPath(item.sent?.delivery.message, 'request').includes(request),
+  );
+  for (const { event } of records)
+    if ('region' in event && 'term' in event && 'index' in event) choice.addReplication(event, to);
+  return choice.parts;
 }
 
 /**
@@ -258,6 +282,20 @@ class Choice {
     const ack =
       append && parts.find((part) => isAck(part) && part.from === process && part.at >= append.dueAt);
     for (const part of [append, ack]) if (part !== undefined) this.chosenParts.add(part);
+  }
+
+  /** Adds to the diagram the first append that brings each follower a log entry by `to`, and its ack. */
+  addReplication({ region, term, index }: ProposedEntry, to: SimTime): void {
+    const parts = this.all.filter(({ raft, at }) => raft?.group === region && at <= to);
+    const appends = parts.filter(({ raft }) =>
+      raft?.message.entries.some((entry) => entry.index === index && entry.term === term),
+    );
+    for (const [append] of Map.groupBy(appends, (part) => part.to).values()) {
+      const ack = parts.find(
+        (part) => isAck(part) && part.from === append?.to && (part.raft?.message.index ?? 0) >= index,
+      );
+      for (const part of [append, ack]) if (part !== undefined) this.chosenParts.add(part);
+    }
   }
 
   addMatching(isWanted: (part: MessagePart) => boolean): void {

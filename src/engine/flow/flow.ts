@@ -8,6 +8,7 @@ import {
   chooseMessagesOfNewRoute,
   chooseMessagesOfProcesses,
   chooseMessagesOfTxn,
+  chooseMessagesOfWrite,
   chooseMessagesToDraw,
 } from './choose.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
@@ -45,6 +46,12 @@ export function buildMessageFlow(spec: MessageFlowSpec, whole: MessageFlowRecord
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
   const stepRecords = traceRecordOfEachStep(spec, recording.records);
+  if (spec.request !== undefined) {
+    const ofWrite = recording.records.filter(
+      ({ at, event }) => at <= lastStepAt(spec) && 'request' in event && event.request === spec.request,
+    );
+    return flowAlong(spec, recording, stepRecords, ofWrite);
+  }
   const flow = flowAlong(
     spec,
     recording,
@@ -74,7 +81,12 @@ function flowAlong(
 
   const anchors = [...own.filter((record) => record !== null), ...like];
   const tools = processes.filter(({ kind }) => kind === 'recovery-tool').map(({ id }) => id);
+  // A write's retries are folded into a few arrows, so they do not count as crowding.
+  const fitted = (parts: MessagePart[]) =>
+    folded(parts, spec, laneIds).length > ARROWS_MAX ? withoutRaft(parts) : parts;
   const chooseParts = () => {
+    if (spec.request !== undefined)
+      return fitted(chooseMessagesOfWrite(items, subject, spec.request, like, [from, to]));
     if (action.do === 'recover') return chooseMessagesOfProcesses(items, subject, tools, from, to);
     const change = recording.records.find(
       ({ at, event }) => at === to && event.kind === 'raft.agent-changed',
@@ -86,7 +98,7 @@ function flowAlong(
     const startTs = startTsOf(action.txn, recording);
     const ofTxn = startTs === undefined ? [] : chooseMessagesOfTxn(items, subject, anchors, startTs, from);
     // If a transaction has too many arrows, leave out its Raft messages.
-    return ofTxn.length > ARROWS_MAX ? ofTxn.filter(({ raft }) => raft === null) : ofTxn;
+    return ofTxn.length > ARROWS_MAX ? withoutRaft(ofTxn) : ofTxn;
   };
   const parts = chooseParts().filter((part) => {
     const endLanes = [laneIds.get(part.from), laneIds.get(part.to)];
@@ -132,6 +144,10 @@ function flowAlong(
   }));
   const sent = items.filter((item) => item.sent !== null && item.sent.delivery.sentAt >= from).length;
   return { lanes, arrows, marks, sent };
+}
+
+function withoutRaft(parts: readonly MessagePart[]): MessagePart[] {
+  return parts.filter(({ raft }) => raft === null);
 }
 
 function startTsOf(txn: string, { before, records }: MessageFlowRecording): Ts | undefined {

@@ -6,6 +6,7 @@ import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { WaitChainLink } from '../../model/words/causes.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { changefeedLagLimitUs, changefeedObstacle } from '../causes/changefeed.ts';
 import { writeWaitCauses } from '../causes/clients.ts';
@@ -38,6 +39,8 @@ export interface WaitCausePeriod extends Omit<DisruptionCause, 'us'> {
    */
   readonly blocksSince: SimTime;
   readonly blocksUntil: SimTime;
+  /** What the cause blocked, from when on. One stopped store can block one Region after another. */
+  readonly blocked: { readonly from: SimTime; readonly link: WaitChainLink | null }[];
 }
 
 /** The history of what has kept writes, one read client, one changefeed or one view waiting. */
@@ -77,7 +80,21 @@ export class WaitCauseTrack {
       rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
     const blocksSince = blocksUntilUserActs(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
-    const waitPeriod = { says, chain, from, isFailure, blocksSince, blocksUntil, ...samePeriod, to: now };
+    const blocked = samePeriod?.blocked ?? [];
+    const link = chain.findLast(([kind]) => kind.startsWith('via.')) ?? null;
+    if (samePeriod === undefined) blocked.push({ from, link });
+    else if (blocked.at(-1)?.link?.join() !== link?.join()) blocked.push({ from: previous, link });
+    const waitPeriod = {
+      says,
+      chain,
+      from,
+      isFailure,
+      blocksSince,
+      blocksUntil,
+      blocked,
+      ...samePeriod,
+      to: now,
+    };
     this.causePeriods.push(...ongoingPeriods.filter((each) => each !== samePeriod), waitPeriod);
   }
 
@@ -121,7 +138,9 @@ export class WaitCauseTrack {
   }
 
   truncate(at: SimTime): void {
-    this.causePeriods = this.between(-Infinity, at).filter(({ from }) => from < at);
+    this.causePeriods = this.between(-Infinity, at)
+      .filter(({ from }) => from < at)
+      .map((period) => ({ ...period, blocked: period.blocked.filter(({ from }) => from < at) }));
     this.calmPeaks = this.calmPeaks.filter((peak) => peak.at <= at);
     if ((this.duePeak?.at ?? 0) > at) this.duePeak = null;
     if (this.bornAt > at) this.bornAt = Infinity;

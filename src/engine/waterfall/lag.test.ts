@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { US_PER_MS as MS } from '../../model/time.ts';
-import { HEALTHY_CHECKPOINT_STEPS, fakeLagHistory } from '../journal/testing.ts';
+import { HEALTHY_CHECKPOINT_STEPS, fakeLagHistory, fakeWaitCause } from '../journal/testing.ts';
 import type { FakeWaitCausePeriod, CheckpointStep } from '../journal/testing.ts';
 import { lagBreakdownRows } from './lag.ts';
 
@@ -79,4 +79,24 @@ test('only the row of a failure is marked as one', () => {
     true,
     false,
   ]);
+});
+
+test('a cause that blocks one Region after another names each, with its own time', () => {
+  const { track } = fakeLagHistory(
+    10_000,
+    HEALTHY_CHECKPOINT_STEPS,
+    [4_500, 6_000, DOWN, { chain: [['via.leader', 2]] }],
+    [6_000, 9_000, DOWN, { chain: [['via.leader', 4]] }],
+    [9_000, 10_000, DOWN, { chain: [['via.leader', 1]] }],
+  );
+  const blockedAt = (ms: number) =>
+    lagBreakdownRows(track, ms * MS, (ms - 5_000) * MS)[1]?.blocked.map(({ link, us }) => [link[1], us / MS]);
+  // Region 2 was blocked only during the 1.5 s that count as the normal lag.
+  expect(blockedAt(10_000)).toEqual([
+    [4, 2_500],
+    [1, 1_000],
+  ]);
+  track.truncate(8_000 * MS);
+  track.note(fakeWaitCause(4_500, DOWN, { chain: [['via.leader', 4]] }), 8_000 * MS, 10_000 * MS, 0);
+  expect(blockedAt(10_000)).toEqual([[4, 3_500]]);
 });

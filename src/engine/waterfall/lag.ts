@@ -51,13 +51,24 @@ export function lagBreakdownRows(track: WaitCauseTrack, to: SimTime, lagUs: numb
     (piece, i) => excessPieces.findIndex((each) => haveSameRoot(each, piece)) === i,
   );
   return [
-    { cause: null, isFailure: false, bars: joined(usualIntervals) },
-    ...firstPiecePerCause.map(({ says, chain, isFailure }) => ({
-      cause: { says, chain },
-      isFailure,
-      bars: joined(excessPieces.filter((piece) => haveSameRoot(piece, { says }))),
-    })),
+    { cause: null, isFailure: false, bars: joined(usualIntervals), blocked: [] },
+    ...firstPiecePerCause.map(({ says, chain, isFailure }) => {
+      const own = excessPieces.filter((piece) => haveSameRoot(piece, { says }));
+      return { cause: { says, chain }, isFailure, bars: joined(own), blocked: blockedDuring(own) };
+    }),
   ];
+}
+
+/** Returns what a cause blocked during `pieces`, each thing once with its total time, in order of appearance. */
+function blockedDuring(pieces: readonly Piece[]): LagRow['blocked'] {
+  const totals = new Map<string, LagRow['blocked'][number]>();
+  for (const { from, to, blocked } of pieces)
+    for (const [i, { from: since, link }] of blocked.entries()) {
+      const us = Math.min(to, blocked[i + 1]?.from ?? to) - Math.max(from, since);
+      if (link !== null && us > 0)
+        totals.set(link.join(), { link, us: us + (totals.get(link.join())?.us ?? 0) });
+    }
+  return [...totals.values()];
 }
 
 /**
@@ -71,7 +82,7 @@ function piecesOf(track: WaitCauseTrack, from: SimTime, to: SimTime): Piece[] {
     const start = last?.to ?? from;
     if (last !== undefined && end - start <= SAMPLE_INTERVAL_US)
       pieces[pieces.length - 1] = { ...last, to: end };
-    else if (end > start) pieces.push({ ...UNKNOWN_CAUSE, from: start, to: end });
+    else if (end > start) pieces.push({ ...UNKNOWN_CAUSE, blocked: [], from: start, to: end });
   };
   for (const causePeriod of track.between(from, to)) {
     extendPiecesTo(causePeriod.from);

@@ -4,13 +4,13 @@ import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
 import { AllMessagesDiagram } from './all-messages.tsx';
 import { MessageFlowView } from './flow/flow-view.tsx';
-import { useLastActionFlow } from './flow/use-flow.ts';
+import { useFlow } from './flow/use-flow.ts';
 import { messageStrings } from './labels.ts';
 
-/** The dock's Messages tool: a sequence diagram of the last action's messages, or a diagram of all messages around the playhead. */
+/** The dock's Messages tool: a sequence diagram of the selected write or the last action, or a diagram of all messages around the playhead. */
 export function MessagesTool() {
   const { store, controller } = usePage();
-  const state = useLastActionFlow();
+  const state = useFlow();
   // Show the diagram of all messages if a message is selected, since only that diagram can show it. Embeds ask for that diagram as
   // `spacetime`.
   const showsAll = useUi(

@@ -6,6 +6,8 @@ import { describeCause } from '../base/cause-text.ts';
 import { briefDuration, sentenceCase } from '../strings/format.ts';
 import { waterfallStrings } from './write-text.ts';
 
+const BLOCKED_NAMED_MAX = 3;
+
 type Names = Pick<Frame, 'azs' | 'tables'>;
 
 /** Returns the sentence that explains a lag: its longest cause and, if that is not itself a failure, the longest failure too. */
@@ -32,12 +34,18 @@ export function lagRowName({ cause }: LagRow, names: Names): string {
     : causeText;
 }
 
-/** Returns the note beside one row of a lag's waterfall chart: the last link in the chain that waits for that row's cause. */
-export function lagRowReason({ cause }: LagRow, { of }: LagWaterfall, names: Names): string {
+/** Returns the note beside one row of a lag's waterfall chart: what the row's cause blocked, in order. Of many things, it names the longest. */
+export function lagRowReason({ cause, blocked }: LagRow, { of }: LagWaterfall, names: Names): string {
   const { lag } = waterfallStrings();
   if (cause === null) return lag.usually[of];
-  const links = cause.chain
-    .filter(([kind]) => kind.startsWith('via.'))
-    .map((link) => describeCause(link, names));
-  return links.length === 0 ? '' : lag.holds(links.at(-1) ?? '');
+  const [first, second] = blocked;
+  if (first === undefined) return '';
+  if (second === undefined) return lag.holds(describeCause(first.link, names));
+  const longest = blocked.toSorted((a, b) => b.us - a.us).slice(0, BLOCKED_NAMED_MAX);
+  return lag.holdsInTurn(
+    blocked
+      .filter((each) => longest.includes(each))
+      .map(({ link, us }) => lag.heldFor(describeCause(link, names), briefDuration(us))),
+    blocked.length - longest.length,
+  );
 }

@@ -19,12 +19,15 @@ type Names = Pick<Frame, 'azs' | 'tables'>;
 
 export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
 
+export function writeSubject({ op, key }: WriteLatencyWaterfall): string {
+  return waterfallStrings().subject(op, key === '' ? null : replaceAccountKeys(`“${key}”`));
+}
+
 export function latencySentence(write: WriteLatencyWaterfall, names: Names): string {
-  const { op, key, at, to, ending, retries, attempts = 1 } = write;
+  const { at, to, ending, retries, attempts = 1 } = write;
   const words = waterfallStrings();
-  const subject = words.subject(op, key === '' ? null : replaceAccountKeys(`“${key}”`));
   return words.sentence(
-    subject,
+    writeSubject(write),
     words.took[ending ?? 'waiting'](formatDuration(to - at)),
     retries + attempts - 1,
     reasonOf(write, names),

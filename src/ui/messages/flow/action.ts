@@ -14,6 +14,8 @@ import { followUserWrite } from '../../narration/write-steps.ts';
  * arrows or lanes is unreadable.
  */
 const ARROW_COUNT_RANGE = { least: 3, most: 48 };
+/** A selected write may have more arrows: no other diagram has its attempts, and a transaction may make several. */
+const WRITE_ARROWS_MAX = 200;
 const LANES_MAX = 10;
 
 /** The last command of a group that is narrated together, with its title and protocol steps from the narration. */
@@ -72,8 +74,8 @@ export function isFlowWorthDrawing(
   { isFinished, spec }: DescribedAction,
   flow: MessageFlow | null,
 ): flow is MessageFlow {
-  if (flow === null || flow.arrows.length > ARROW_COUNT_RANGE.most || flow.lanes.length > LANES_MAX)
-    return false;
+  const arrowsMax = spec.request === undefined ? ARROW_COUNT_RANGE.most : WRITE_ARROWS_MAX;
+  if (flow === null || flow.arrows.length > arrowsMax || flow.lanes.length > LANES_MAX) return false;
   // A transaction's statement needs only two arrows to be drawn, since it often is just one request and its reply.
   return flow.arrows.length >= ('txn' in spec.action ? 2 : ARROW_COUNT_RANGE.least) || !isFinished;
 }

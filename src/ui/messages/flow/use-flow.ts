@@ -6,6 +6,7 @@ import type { SimTime } from '../../../model/time.ts';
 import { isImportedScenario } from '../../../scenario/document/imported.ts';
 import { publishedDesignOf } from '../../../scenario/library/design-of.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
+import { writeOfRef } from '../../base/refs.ts';
 import { commandEpisodeAt, groupCommandsIntoEpisodes } from '../../narration/episode.ts';
 import type { CommandEpisode } from '../../narration/episode.ts';
 import { areCommitsDurable } from '../../narration/write-steps.ts';
@@ -14,6 +15,7 @@ import type { UiState } from '../../state/store.ts';
 import { useThrottledUiState } from '../../transport/use-narrative.ts';
 import { isFlowWorthDrawing, describeLastAction } from './action.ts';
 import type { DescribedAction } from './action.ts';
+import { describeWrite } from './write.ts';
 
 const BUDGET_MS = 12;
 /**
@@ -39,12 +41,30 @@ interface Question<T> {
   readonly ask: (engine: EngineCalls) => Promise<Slice<T>>;
 }
 
+/** Returns the sequence diagram of the selected write, or else of the last action. */
+export function useFlow(): FlowState {
+  const state = useThrottledUiState();
+  const ofAction = useLastActionFlow(state);
+  return useSelectedWriteFlow(state) ?? ofAction;
+}
+
+/** Returns the sequence diagram of the selected write; null if no write of this run is selected. */
+function useSelectedWriteFlow({ selection, waterfall, commands }: UiState): FlowState | null {
+  const write = waterfall !== null && waterfall !== 'missing' && 'request' in waterfall ? waterfall : null;
+  const { answer, isDue } = useAnswer(write && flowQuestion(describeWrite(write)), commands);
+  if (writeOfRef(selection) === null || waterfall === 'missing') return null;
+  if (write === null || answer?.action.spec.request !== write.request || answer.action.spec.from !== write.at)
+    return PENDING;
+  return isFlowWorthDrawing(answer.action, answer.flow)
+    ? { is: 'drawn', action: answer.action, flow: answer.flow, isBehind: isDue }
+    : { is: 'too-little', isBehind: isDue };
+}
+
 /**
  * Returns the sequence diagram of the last action before the playhead. While an update is computed, the previous diagram of the same action
  * stays.
  */
-export function useLastActionFlow(): FlowState {
-  const state = useThrottledUiState();
+function useLastActionFlow(state: UiState): FlowState {
   const { scenario, frame, marks, cursor: now, ownWrite, commands } = state;
   const { episode, experiment, isAsking } = useEpisode(state);
   const action =

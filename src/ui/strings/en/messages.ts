@@ -166,7 +166,7 @@ export const messagesEn = {
     runs: (count: number) => `replicating ${spans(count)}`,
   },
   flow: {
-    label: 'Sequence diagram of the last action',
+    label: 'Sequence diagram',
     shows: 'Which messages are shown',
     count: (drawn: number, sent: string) => `${drawn} of ${sent} messages`,
     none: 'This action has no sequence diagram.',

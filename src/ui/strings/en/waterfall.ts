@@ -21,6 +21,13 @@ export const waterfall = {
     unknown: (time: string) => `ends without a response after ${time}`,
     waiting: (time: string) => `is still waiting after ${time}`,
   } satisfies Record<WriteResultKind | 'waiting', unknown>,
+  ends: {
+    acked: 'Acknowledged',
+    aborted: 'Aborted',
+    failed: 'Failed',
+    unknown: 'No response',
+    waiting: 'Still waiting',
+  } satisfies Record<WriteResultKind | 'waiting', string>,
   sentence: (subject: string, took: string, retries: number, why: string | null) =>
     `${subject} ${took}${retries === 0 ? '' : ` and ${retries === 1 ? 'one retry' : `${retries} retries`}`}${why === null ? '' : `: ${why}`}.`,
   hindered: (time: string | null, obstacle: string) =>
@@ -75,6 +82,9 @@ export const waterfall = {
       view: 'the time for the changefeed and the next checkpoint in a healthy cluster',
     },
     holds: (what: string) => `blocks ${what}`,
+    heldFor: (what: string, time: string) => `${what} (about ${time})`,
+    holdsInTurn: (each: readonly string[], others: number) =>
+      `blocks ${each.join(', then ')}${others === 0 ? '' : `, and ${others} more`}`,
     began: (moment: string) => `the delay of a change made at ${moment}`,
   },
 };

@@ -153,7 +153,7 @@ export const messagesZh: MessageStrings = {
     runs: (count) => `运行 ${count} 个 span`,
   },
   flow: {
-    label: '最近一次操作的时序图',
+    label: '时序图',
     shows: '显示哪些消息',
     count: (drawn, sent) => `${sent} 条消息中的 ${drawn} 条`,
     none: '这个操作没有单独的消息流。',

@@ -12,6 +12,7 @@ export const waterfallZh: WaterfallStrings = {
     unknown: (time) => `在 ${time} 后结束，没有得到响应`,
     waiting: (time) => `已等待 ${time}`,
   },
+  ends: { acked: '已确认', aborted: '已中止', failed: '失败', unknown: '没有响应', waiting: '仍在等待' },
   sentence: (subject, took, retries, why) =>
     `${subject}${took}${retries === 0 ? '' : `，重试 ${retries} 次`}${why === null ? '' : `：${why}`}。`,
   hindered: (time, obstacle) => (time === null ? obstacle : `其中约 ${time}，${obstacle}`),
@@ -65,6 +66,9 @@ export const waterfallZh: WaterfallStrings = {
       view: '健康集群中 changefeed 和下一个 checkpoint 所需的时间',
     },
     holds: (what) => `阻塞了：${what}`,
+    heldFor: (what, time) => `${what}（约 ${time}）`,
+    holdsInTurn: (each, others) =>
+      `依次阻塞了：${each.join('、')}${others === 0 ? '' : `，另有 ${others} 项`}`,
     began: (moment) => `即 ${moment} 的一次变更所等待的时间`,
   },
 };
