@@ -2,7 +2,19 @@ import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { demoOn } from './demo.ts';
-import { act, copiedBy, expect, linkOf, momentOf, open, openAt, seek, test } from './helpers.ts';
+import {
+  act,
+  copiedBy,
+  expect,
+  inspector,
+  linkOf,
+  momentOf,
+  open,
+  openAt,
+  seek,
+  test,
+  typeIntoPalette,
+} from './helpers.ts';
 import { badLabels } from './labels.ts';
 
 const flow = (page: Page) => page.locator('[data-view=flow]');
@@ -120,4 +132,23 @@ test('the driver opens the flow of a command that a written caption tells', asyn
   expect(await badLabels(page)).toEqual([]);
   await demo.seek('0s');
   expect(await demo.flow()).toBeNull();
+});
+
+test('Messages draws the selected write, with as many refusals as its waterfall counts', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'a-store-dies', '6.2s');
+  await typeIntoPalette(page, 'slowest write');
+  const listed = await inspector(page)
+    .getByRole('button', { name: /NotLeader/ })
+    .innerText();
+  await expect(page.locator('.stage')).toBeInViewport({ ratio: 0.95 });
+  await page.getByRole('tab', { name: 'Messages' }).click();
+  await expect(flow(page).getByRole('button', { name: /^The put of/ })).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
+  const labels = await arrow(page, /NotLeader/).evaluateAll((all) => all.map((each) => each.ariaLabel ?? ''));
+  const countIn = (text: string) => Number(/×(\d+)/.exec(text)?.[1] ?? 1);
+  expect(labels.reduce((sum, label) => sum + countIn(label), 0)).toBe(countIn(listed));
+  await page.screenshot({ path: '/tmp/rows/c1.png' }); // TMP
 });

@@ -143,7 +143,7 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   const panel = await openTab(page, tab);
   if (view === undefined) return panel;
   const choice = panel.getByRole('button', { name: new RegExp(`^${name}`) }).first();
-  // While something is selected, the Inspector shows no buttons for its views, so switch through the page's API.
+  // What if? has no button for a range of values where the scenario has none to offer.
   if ((await choice.count()) === 0) await page.evaluate((id) => window.raftide.show({ view: id }), view);
   else await choice.click();
   await expect(panel.locator('[data-view]').first()).toBeVisible();

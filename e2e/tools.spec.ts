@@ -79,3 +79,15 @@ test('Basics draws the leader that has moved, and the Region that takes no write
   await open(page, '#/design/basics/6?stop=2');
   await expect(page.locator('.stage-pill')).toHaveText('rejecting writes');
 });
+
+test('the views of the whole cluster stay reachable while something is selected', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=3s&tool=inspector&sel=store:2');
+  const panel = page.getByRole('tabpanel', { name: 'Inspector' });
+  for (const size of [LAPTOP, { width: 390, height: 800 }]) {
+    await page.setViewportSize(size);
+    await panel.getByRole('button', { name: 'Heatmap' }).click();
+    await expect(panel.locator('[data-view=heat]')).toBeVisible();
+    await page.getByRole('tab', { name: 'Inspector' }).click();
+    await expect(panel.getByRole('heading', { name: 'Store 2' })).toBeVisible();
+  }
+});

@@ -1,7 +1,7 @@
 import { useRef } from 'react';
 import { clamp } from '../base/geometry.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { dockHeights, resizeDock } from '../state/dock-height.ts';
+import { dockContentOf, dockHeights, resizeDock } from '../state/dock-height.ts';
 import { say } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
@@ -16,11 +16,7 @@ export function Splitter() {
   const { store } = usePage();
   const line = useRef<HTMLHRElement>(null);
   const preferredHeightPx = useUi((state) => state.dockPx);
-  const { px, min, max } = dockHeights(
-    preferredHeightPx,
-    useWindowSize(),
-    useUi((state) => state.tool),
-  );
+  const { px, min, max } = dockHeights(preferredHeightPx, useWindowSize(), useUi(dockContentOf));
   const to = (height: number | null) => resizeDock(store, height === null ? null : clamp(height, min, max));
 
   useListeners(line, {

@@ -1,18 +1,18 @@
 import type { ReactNode } from 'react';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
-import { isWhatIf, tabOf, CLUSTER_VIEWS, WHAT_IF_CHOICES } from '../base/tool-keys.ts';
+import { isWhatIf, tabOf, WHAT_IF_CHOICES } from '../base/tool-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { isTradeOffPlotAvailable } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
-import { Switch } from '../widgets/switch.tsx';
+import { ClusterViewSwitch } from '../widgets/cluster-view-switch.tsx';
 
 /** Adds buttons that switch among the open tab's views: the three questions of What if?, or the Inspector's views of the cluster. */
 export function ViewChoices({ shown, children }: { shown: ToolId; children: ReactNode }) {
   const { controller } = usePage();
   const hasSelection = useUi(({ selection }) => selection !== null);
   const hasRange = useUi(isTradeOffPlotAvailable);
-  const { tools, examples, whatIf, wholeCluster } = say.dock;
+  const { tools, examples, whatIf } = say.dock;
   const show = (id: ToolId) => showTool(controller, id);
   if (isWhatIf(shown))
     return (
@@ -27,16 +27,14 @@ export function ViewChoices({ shown, children }: { shown: ToolId; children: Reac
         <div>{children}</div>
       </div>
     );
-  if (tabOf(shown) !== 'inspector' || (shown === 'inspector' && hasSelection)) return children;
+  if (tabOf(shown) !== 'inspector') return children;
   return (
     <>
-      <header className="tool-head cluster-views">
-        <Switch
-          label={wholeCluster}
-          chosen={shown === 'inspector' ? 'servers' : shown}
-          onChoose={show}
-          choices={CLUSTER_VIEWS.map((id) => ({ id, words: tools[id] }))}
-        />
+      <header
+        className="tool-head cluster-views"
+        data-above-selection={(shown === 'inspector' && hasSelection) || undefined}
+      >
+        <ClusterViewSwitch />
         {!hasSelection && <p>{say.inspector.hint}</p>}
       </header>
       <div className="flex min-h-0 flex-1 flex-col">{children}</div>

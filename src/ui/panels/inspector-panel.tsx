@@ -15,6 +15,7 @@ import { offeredActionsFor } from '../offers/offers.ts';
 import { useUiFields, usePage } from '../state/context.ts';
 import { say, currentVocabulary } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
+import { ClusterViewSwitchInTitle } from '../widgets/cluster-view-switch.tsx';
 import { DeselectButton } from '../widgets/deselect-button.tsx';
 import { MenuButton } from '../widgets/menu.tsx';
 import { InspectorFacts } from './facts.tsx';
@@ -46,6 +47,7 @@ export function InspectorPanel() {
   return (
     <div className="@container relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
+        <ClusterViewSwitchInTitle />
         <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
           {capitaliseWithServerNames(now.title)}
         </h3>

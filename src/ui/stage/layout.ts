@@ -15,6 +15,9 @@ import {
 const STORES_MAX = 12;
 /** Below this height no layout of the cluster diagram fits. The tightest is then used, so that all zones are in view without scrolling. */
 const SLIT_PX = 260;
+const PLOT_IN_VIEW_LEAST_PX = 120;
+/** A phone whose cluster diagram is at least this wide lies on its side. */
+const SIDEWAYS_PHONE_PX = 520;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 /** The least height of a disaster's picture: the two clusters' histories, with the recovery cards below them. */
@@ -194,8 +197,7 @@ function fitStage<S extends Placed>(
   if (content.hasBoard === true) return layoutBoard(size, isPhone, unit, content);
   let layout = layoutParts(cluster, size, isPhone, unit, content);
   const hasPd = content.hasPd && content.isPdOptional !== true;
-  // Shrink the layout to fit, except on a phone: scrolling is easy there, and PD's row must stay reachable.
-  if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
+  if (shrinksToFit(size, isPhone, content) && (layout.height > size.h || isTideSqueezed(layout))) {
     const smallerLayouts = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
       layoutParts(cluster, size, isPhone, unit, { ...content, ...less }),
     );
@@ -217,6 +219,11 @@ function fitStage<S extends Placed>(
     if (layout.height > size.h || isRecoverySqueezed(layout))
       layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;
+}
+
+/** False on an upright phone: scrolling is easy there, and PD's row must stay reachable. On its side, it needs the height for the zones. */
+function shrinksToFit({ w, h }: Size, isPhone: boolean, { shrinks, only }: StageContentOptions): boolean {
+  return !isPhone || (h < SLIT_PX && w >= SIDEWAYS_PHONE_PX && shrinks !== true && only === null);
 }
 
 /** Returns the scale factor of the cluster diagram. A picture that is embedded alone is scaled to its own size, if that makes it larger. */
@@ -349,8 +356,16 @@ function layoutParts<S extends Placed>(
     ...shownParts,
     ...traits,
     ...present.rows,
-    ...layoutChart(space, present, content),
+    ...layoutChart(present.rows.tide === null ? inView(space, size, content) : space, present, content),
   };
+}
+
+/** Limits the room of a single plot beside the diagram to the part in view, so that a low pane does not cut the plot in half. */
+function inView(space: LayoutSpace, { h }: Size, content: StageContentOptions): LayoutSpace {
+  const isSinglePlot = (content.chart ?? 'latency') === 'latency' && minTableHeight(content) === 0;
+  return isSinglePlot && !space.isStacked && content.only === null && h < SLIT_PX
+    ? { ...space, h: clamp(h, PLOT_IN_VIEW_LEAST_PX, space.h) }
+    : space;
 }
 
 function hasSink({ hasChangefeed, hidesSink = false }: StageContentOptions): boolean {

@@ -1,5 +1,6 @@
 import { clamp, PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
+import { hasWaterfallChart } from '../base/refs.ts';
 import { isWhatIf } from '../base/tool-keys.ts';
 import { browserStorage } from '../storage/storage.ts';
 import type { UiState, UiStore } from './store.ts';
@@ -11,6 +12,8 @@ const DEFAULT_HEIGHT_PX = 268;
 const WHAT_IF_HEIGHT_PX = 380;
 /** A window lower than this has no room for the whole cluster diagram and a usable bottom panel, so the panel gets half the window. */
 const LOW_WINDOW_PX = 740;
+/** The bottom panel's default height for a waterfall chart in a low window. It is read together with the cluster diagram and the chart. */
+const LOW_WATERFALL_PX = 226;
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
@@ -19,17 +22,25 @@ const MIN_HEIGHT_PX = 170;
 const RESERVED_HEIGHT_PX = { wide: 216, phone: 400 };
 const STORAGE_KEY = 'raftide.dock';
 
+type DockContent = 'what-if' | 'waterfall' | 'other';
+
+/** Returns what the open tool panel (dock) shows, as far as its default height depends on that. */
+export function dockContentOf({ tool, selection }: Pick<UiState, 'tool' | 'selection'>): DockContent {
+  if (isWhatIf(tool)) return 'what-if';
+  return tool === 'inspector' && hasWaterfallChart(selection) ? 'waterfall' : 'other';
+}
+
 /**
  * Returns the height of the open tool panel (dock) in a window, and the limits for dragging it. `wished` is null until the user has dragged
  * it.
  */
-export function dockHeights(wished: number | null, { w, h }: Size, tool: UiState['tool'] = null) {
+export function dockHeights(wished: number | null, { w, h }: Size, content: DockContent = 'other') {
   const isPhone = w <= PHONE_BREAKPOINT_PX;
   const max = Math.max(MIN_HEIGHT_PX, h - (isPhone ? RESERVED_HEIGHT_PX.phone : RESERVED_HEIGHT_PX.wide));
-  const tallPx = isWhatIf(tool)
-    ? WHAT_IF_HEIGHT_PX
-    : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
-  const widePx = h < LOW_WINDOW_PX ? h / 2 + DOCK_TAB_BAR_PX : tallPx;
+  const tallPx =
+    content === 'what-if' ? WHAT_IF_HEIGHT_PX : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
+  const lowPx = content === 'waterfall' ? LOW_WATERFALL_PX : h / 2 + DOCK_TAB_BAR_PX;
+  const widePx = h < LOW_WINDOW_PX ? lowPx : tallPx;
   const px = Math.ceil(clamp(wished ?? (isPhone ? 0.36 * h : widePx), MIN_HEIGHT_PX, max));
   return { px, min: MIN_HEIGHT_PX, max };
 }

@@ -70,9 +70,14 @@ export function placeChartTexts(context: PaintContext, axis: TimeAxis, plots: re
       .flatMap(({ sample, offset, words, ...style }) => {
         const x = xOfTime(axis, sample.at);
         const label = text(words, x + offset.x, yOfValue(plot, sample.value) + offset.y, style);
+        // Two texts that touch on one line would read as one, such as the name of an action and the latency of the next.
+        const isApart = (box: Rect) =>
+          !placer.taken.some((other) =>
+            overlaps(other, { ...box, x: box.x - GAP_PX, w: box.w + 2 * GAP_PX }),
+          );
         return placeText(context, label, plot.box, (box) => {
           const y = clamp(box.y, plot.box.y, plot.box.y + plot.box.h - box.h);
-          return [box.x, 2 * x - box.x - box.w].map((left) => ({ ...box, x: left, y }));
+          return [box.x, 2 * x - box.x - box.w].map((left) => ({ ...box, x: left, y })).filter(isApart);
         });
       }),
   );

@@ -9,6 +9,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
+import { ClusterViewSwitchInTitle } from '../widgets/cluster-view-switch.tsx';
 import { DeselectButton } from '../widgets/deselect-button.tsx';
 import { lagRowName, lagRowReason, lagSentence } from './lag-text.ts';
 import {
@@ -118,6 +119,7 @@ function Panel({ sentence, children }: { sentence: string; children?: ReactNode 
   return (
     <div className="waterfall" data-view="inspector">
       <header>
+        <ClusterViewSwitchInTitle />
         <h3>{sentence}</h3>
         <DeselectButton />
       </header>

@@ -3,8 +3,8 @@ import type { CSSProperties } from 'react';
 import { isFullScreen } from '../base/full-screen.ts';
 import { PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
-import { useUiFields } from '../state/context.ts';
-import { DOCK_TAB_BAR_PX, dockHeights } from '../state/dock-height.ts';
+import { useUi, useUiFields } from '../state/context.ts';
+import { DOCK_TAB_BAR_PX, dockContentOf, dockHeights } from '../state/dock-height.ts';
 
 const POINTER_IDLE_MS = 2_000;
 /** In full-screen mode, as in a talk, everything is drawn larger by this factor. */
@@ -40,7 +40,8 @@ export function useWindowSize(): Size {
 export function useDockPx(): number {
   const size = useWindowSize();
   const { tool, dockPx } = useUiFields('tool', 'dockPx');
-  return tool === null ? DOCK_TAB_BAR_PX : dockHeights(dockPx, size, tool).px;
+  const content = useUi(dockContentOf);
+  return tool === null ? DOCK_TAB_BAR_PX : dockHeights(dockPx, size, content).px;
 }
 
 /**
