@@ -11,6 +11,11 @@ function controlOf({ target }: Event): Element | null {
   return target instanceof Element ? target.closest(CONTROLS) : null;
 }
 
+/** Treats a control that has just taken the focus from a clicked one as clicked too. */
+export function noteFocusPassedOn(control: Element): void {
+  if (!control.matches(':focus-visible')) focusedByPointer.add(control);
+}
+
 /** True for Space on a control that has the focus only because of a click or a tap. */
 export function isSpaceAfterClick(event: KeyboardEvent): boolean {
   const control = controlOf(event);
@@ -38,10 +43,7 @@ export function installSpaceGuard(): () => void {
   };
   const noteFocus = (event: FocusEvent) => {
     const control = controlOf(event);
-    if (control === null) return;
-    if (isNavigatingByKeys) focusedByPointer.delete(control);
-    // A click can also pass the focus on, to a control that replaces the clicked one.
-    else if (!control.matches(':focus-visible')) focusedByPointer.add(control);
+    if (control !== null && isNavigatingByKeys) focusedByPointer.delete(control);
   };
   const guard = (event: KeyboardEvent) => {
     if (event.type === 'keydown') isNavigatingByKeys = MOVES_FOCUS.test(event.code);
