@@ -14,6 +14,8 @@ const WHAT_IF_HEIGHT_PX = 380;
 const LOW_WINDOW_PX = 740;
 /** The bottom panel's default height for a waterfall chart in a low window. It is read together with the cluster diagram and the chart. */
 const LOW_WATERFALL_PX = 226;
+/** Half of a low window leaves room for three stores. A larger cluster gets this much more. */
+const MORE_STORES_PX = 60;
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
@@ -22,12 +24,17 @@ const MIN_HEIGHT_PX = 170;
 const RESERVED_HEIGHT_PX = { wide: 216, phone: 400 };
 const STORAGE_KEY = 'raftide.dock';
 
-type DockContent = 'what-if' | 'waterfall' | 'other';
+type DockContent = 'what-if' | 'waterfall' | 'of-many-stores' | 'other';
 
 /** Returns what the open tool panel (dock) shows, as far as its default height depends on that. */
-export function dockContentOf({ tool, selection }: Pick<UiState, 'tool' | 'selection'>): DockContent {
+export function dockContentOf({
+  tool,
+  selection,
+  scenario,
+}: Pick<UiState, 'tool' | 'selection' | 'scenario'>): DockContent {
   if (isWhatIf(tool)) return 'what-if';
-  return tool === 'inspector' && hasWaterfallChart(selection) ? 'waterfall' : 'other';
+  if (tool === 'inspector' && hasWaterfallChart(selection)) return 'waterfall';
+  return (scenario?.cluster.stores.length ?? 0) > 3 ? 'of-many-stores' : 'other';
 }
 
 /**
@@ -39,7 +46,8 @@ export function dockHeights(wished: number | null, { w, h }: Size, content: Dock
   const max = Math.max(MIN_HEIGHT_PX, h - (isPhone ? RESERVED_HEIGHT_PX.phone : RESERVED_HEIGHT_PX.wide));
   const tallPx =
     content === 'what-if' ? WHAT_IF_HEIGHT_PX : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
-  const lowPx = content === 'waterfall' ? LOW_WATERFALL_PX : h / 2 + DOCK_TAB_BAR_PX;
+  const halfPx = h / 2 + DOCK_TAB_BAR_PX - (content === 'of-many-stores' ? MORE_STORES_PX : 0);
+  const lowPx = content === 'waterfall' ? LOW_WATERFALL_PX : halfPx;
   const widePx = h < LOW_WINDOW_PX ? lowPx : tallPx;
   const px = Math.ceil(clamp(wished ?? (isPhone ? 0.36 * h : widePx), MIN_HEIGHT_PX, max));
   return { px, min: MIN_HEIGHT_PX, max };
