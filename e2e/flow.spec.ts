@@ -150,5 +150,4 @@ test('Messages draws the selected write, with as many refusals as its waterfall 
   const labels = await arrow(page, /NotLeader/).evaluateAll((all) => all.map((each) => each.ariaLabel ?? ''));
   const countIn = (text: string) => Number(/×(\d+)/.exec(text)?.[1] ?? 1);
   expect(labels.reduce((sum, label) => sum + countIn(label), 0)).toBe(countIn(listed));
-  await page.screenshot({ path: '/tmp/rows/c1.png' }); // TMP
 });
