@@ -19,8 +19,8 @@ test(
 );
 
 for (const [locale, sentence] of [
-  ['en-GB', 'A TiKV database in three availability zones, replicated to a second cluster.'],
-  ['zh-CN', '一个 TiKV 数据库，分布在三个可用区，实时同步到第二个集群。'],
+  ['en-GB', 'This is a simulated TiKV cluster, running normally. Click a button below to see how it reacts.'],
+  ['zh-CN', '这是一个正常运行的 TiKV 模拟集群。点击下方的按钮，看看它如何应对。'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale });

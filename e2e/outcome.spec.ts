@@ -65,7 +65,7 @@ test('the builder counts the writes that wait, and says what an edit changed @fu
     await page.getByRole('menuitem', { name: `Kill store ${store}`, exact: true }).click();
     await ran(page);
   }
-  await expect(badge(page)).toHaveText('Degraded');
+  await expect(badge(page)).toHaveText('Writes unavailable');
   await expect(page.locator('[data-figure=slowest] b')).toHaveText(/^3\.\d s$/);
   await expect(page.locator('[data-figure=gap]')).toContainText(/^Writes unavailable ongoingwas 1\.\d s$/);
   await expect(page.locator('[data-effects]')).toContainText(

@@ -143,7 +143,7 @@ describe('a visitor who leaves the script', () => {
     );
     for (const seconds of [7.5, 14])
       expect(at(seconds).plain).toContain(
-        'You killed store 3. Every Region has lost quorum: store 2 and store 3 are down.',
+        'You killed store 3. Writes are unavailable. Every Region has lost quorum: store 2 and store 3 are down.',
       );
     expect(at(25).plain).toMatch(/^You restarted store 2\. Writes recovered/);
   });

@@ -20,7 +20,7 @@ test.each([
   [['3s kill process=client-1'], 'You killed client-1. No writes are being sent.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'Every Region has lost quorum: the disk on store 1 is stalled, and the disk on store 2 is stalled.',
+    'Writes are unavailable. Every Region has lost quorum: the disk on store 1 is stalled, and the disk on store 2 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [

@@ -15,7 +15,7 @@ const atStop = (index: number) => ({ lesson: { isOpen: true, move: null, index }
 const SOON = { interval: 5, timeout: 30_000 };
 
 test.each<[string, object]>([
-  ['', { scenario: { id: 'a-store-dies' }, playing: true }],
+  ['', { scenario: { id: 'healthy-cluster' }, playing: true }],
   ['#/one-write', { playing: true, cursor: 0, lesson: null, tool: null, dialog: null }],
   [
     '#/one-write?t=0.3s&sel=store:1&tool=rules',

@@ -8,6 +8,7 @@ import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/random-draws.ts';
 import { isAddedCaption } from '../../src/scenario/document/captions.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
 import { UNLINKED } from '../../src/app/address.ts';
 import { nonDefaultDisplayChoices } from '../../src/scenario/link/display-choices.ts';
@@ -87,7 +88,10 @@ function expectLossesReported(
   const gone = [
     ...before.commands.filter((each) => each.do !== 'continueRun').filter(lacks(after.commands)),
     ...before.beats.filter(({ id }) => !after.beats.some((each) => each.id === id)),
-  ].filter(lacks(takes));
+  ]
+    .filter(lacks(takes))
+    // A click may end a built-in scenario's script without a notice.
+    .filter(lacks(libraryDoc(before.id)?.commands ?? []));
   if (gone.length > 0) expect(state.toasts.at(-1)?.text ?? '', why).toMatch(/^That also /);
 }
 

@@ -32,12 +32,13 @@ const UNSAFE_SETTING_VALUES: Readonly<Record<string, string>> = {
 
 export const EXCLUDED_SETTING_VALUES = { ...KNOWN_UNSAFE_SETTINGS, ...UNSAFE_SETTING_VALUES };
 
-/** The numeric settings that are never randomized: they are safe only in their ratio to each other, or set the pace of the whole trial. */
+/** The numeric settings that are never randomized: they are safe only in their ratio to each other, set the pace of the whole trial, or are offsets that scaling a default of 0 would not vary. */
 export const UNRANDOMIZED_SETTINGS: readonly string[] = [
   'raft.tickUs',
   'raft.electionTicks',
   'raft.leaderLeaseUs',
   'pd.maxReplicas',
+  'causalTs.hlcStaggerUs',
 ];
 
 const ALL_SETTINGS = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>

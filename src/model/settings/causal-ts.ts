@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { countSetting, booleanSetting, enumSetting, intervalSetting } from './setting.ts';
+import { countSetting, booleanSetting, durationSetting, enumSetting, intervalSetting } from './setting.ts';
 
 /** How a store gets the timestamps of raw writes. */
 export const CAUSAL_TS_SETTINGS = {
@@ -13,6 +13,11 @@ export const CAUSAL_TS_SETTINGS = {
   cache: booleanSetting(true),
   /** With `hlc`: how often a store adopts the physical part of a timestamp from PD. As proposed in rfcs#86. */
   hlcRefreshUs: intervalSetting(500 * US_PER_MS),
+  /**
+   * With `hlc`: how much later each store refreshes its clock than the store with the previous ID. Real stores start at different times, so
+   * their clocks differ by up to one refresh interval. With 0, all stores refresh together.
+   */
+  hlcStaggerUs: durationSetting(0),
   /**
    * With `batch-tso`: when a store flushes its cache for a Region whose leader it becomes, and whether writes wait. `leader-gated`: once
    * elected, and writes are rejected until the flush is done (the final design, since tikv#13520). `leader`: once elected, but writes do

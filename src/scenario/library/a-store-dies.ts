@@ -3,7 +3,7 @@ import { systemTourStory } from './first-light.ts';
 import { defineStory, STORY_CONFIG } from './story.ts';
 
 /**
- * The scenario that a first-time visitor sees: a store dies within seconds, leaders move, and nothing is lost. After its commands the
+ * The scenario that the first screen links to: a store dies within seconds, leaders move, and nothing is lost. After its commands the
  * cluster stays undisturbed. It uses twelve slow threads instead of four fast ones for the same load, so that some keep writing while
  * others wait.
  */

@@ -63,6 +63,7 @@ import {
 import { txnBankStory } from './txn-bank.ts';
 import { stuckLockStory } from './stuck-lock.ts';
 import { txnLockHoldsResolvedTsStory } from './txn-lock-holds-resolved-ts.ts';
+import { healthyClusterStory } from './healthy-cluster.ts';
 import { aStoreDiesStory } from './a-store-dies.ts';
 import { systemTourStory } from './first-light.ts';
 import { nemesisTikvStory } from './nemesis-tikv.ts';
@@ -82,6 +83,7 @@ import type { Story } from './story.ts';
 const STORIES: readonly Story[] = [
   systemTourStory,
   aStoreDiesStory,
+  healthyClusterStory,
   resolvedTsStory,
   rawkvPipelineStory,
   changefeedBetweenPutsStory,

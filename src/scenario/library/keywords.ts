@@ -7,6 +7,7 @@ import type { StoryTopicId, StoryId } from './catalogue.ts';
  */
 
 const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
+  'healthy-cluster': ['steady state', 'sandbox', 'playground'],
   'a-store-dies': [
     'leader election',
     'failover',

@@ -82,9 +82,10 @@ export class StoreTimestamps {
     return this.provider.caches;
   }
 
-  start(ctx: ActorContext): void {
+  start(store: StoreId, ctx: ActorContext): void {
+    const { hlcStaggerUs, hlcRefreshUs } = this.config.causalTs;
     this.provider.mergeMax = ctx.limit('ts.renew-batch');
-    if (this.caches) this.onRenewTimer(ctx);
+    if (this.caches) this.onRenewTimer(ctx, ((store - 1) * hlcStaggerUs) % hlcRefreshUs);
   }
 
   /**
@@ -95,11 +96,12 @@ export class StoreTimestamps {
     this.request(!this.caches, { type: 'round' }, ctx);
   }
 
-  onRenewTimer(ctx: ActorContext): void {
+  /** Renews the cache or refreshes the hybrid clock. `staggerUs` postpones the clock's next refresh, and so all later ones. */
+  onRenewTimer(ctx: ActorContext, staggerUs = 0): void {
     const { renewUs, hlcRefreshUs } = this.config.causalTs;
     if (this.clock === null) this.send(this.provider.requestRenew(!this.ready), ctx);
     else this.refresh(hlcRefreshUs, ctx);
-    ctx.setTimer(this.clock === null ? renewUs : hlcRefreshUs, { kind: 'ts.renew' });
+    ctx.setTimer(this.clock === null ? renewUs : hlcRefreshUs + staggerUs, { kind: 'ts.renew' });
   }
 
   /**

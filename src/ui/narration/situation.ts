@@ -18,8 +18,18 @@ import { describeReadClientProblem } from './run-problems.ts';
 
 /** Describes a wait that will not end until somebody acts; null if there is none. */
 export function describeBlockedWait(frame: Frame, narrated?: Action): string | null {
-  const blockedWaiters = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilUserActs(cause));
-  return gravest(blockedWaiters, frame, narrated) ?? describePdOutage(frame);
+  const waiters = currentWaitsOf(frame.outcome);
+  const blockedWaiters = waiters.filter(({ cause }) => blocksUntilUserActs(cause));
+  const stalledWrites = waiters.filter(
+    (each) => each.what[0] === 'waiter.writes' && !isClientStopped(each) && !isPassing(each.cause, narrated),
+  );
+  // Stalled writes are worse than a stalled changefeed or view, so they come first, whatever the latest action was.
+  const blockedWrites = stalledWrites.filter((each) => blockedWaiters.includes(each));
+  if (blockedWrites.length > 0) return gravest(blockedWrites, frame, narrated);
+  const blockedText = gravest(blockedWaiters, frame, narrated);
+  if (blockedText === null) return describePdOutage(frame);
+  const writesText = gravest(stalledWrites, frame, narrated);
+  return writesText === null ? blockedText : `${writesText}${say.story.space}${blockedText}`;
 }
 
 /** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */

@@ -2,6 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import { publishedDesignOf } from '../../scenario/library/design-of.ts';
+import { narrationOptionsOf } from '../../scenario/library/staging.ts';
 import type { UiState } from './store.ts';
 
 /**
@@ -75,7 +76,9 @@ export function chartWindowAt(
   now: SimTime,
   pastUs = visiblePastDurationUs(known, now),
 ): TimeWindow {
-  const from = Math.max(0, chartWindowStart(known, now, pastUs));
+  const { opensAt = 0, steadyFrom = 0 } = narrationOptionsOf(known.scenario);
+  const hidesStartUp = now >= opensAt && known.zoom === null && !isWhole(known, now);
+  const from = Math.max(hidesStartUp ? steadyFrom : 0, chartWindowStart(known, now, pastUs));
   return { from, to: from + pastUs / PLAYHEAD_X_FRACTION };
 }
 

@@ -36,7 +36,7 @@ import { isComputingTradeOff } from './trade-off.ts';
 import { RequestQueue } from './request-queue.ts';
 import type { QueuedRequest } from './request-queue.ts';
 import { newlyHiddenCaptionCount } from './hidden-captions.ts';
-import { historyOf, redone, sharesTimeline, undone, withEdit } from './history.ts';
+import { builtInScriptPaths, historyOf, redone, sharesTimeline, undone, withEdit } from './history.ts';
 import type { Edit, History, Version } from './history.ts';
 import type { Toast } from './run-state.ts';
 import { awaitsBrokenRuleRuns } from './broken-rule-runs.ts';
@@ -350,7 +350,8 @@ export class Controller {
       // Pressing a switch in a lesson's exercise drops the later commands on purpose, so the page need not report that.
       const isRewriteIntended = gesture !== undefined && gesture === lesson?.press;
       const document = { ...history.present.document, commands: actionResult.value.commands };
-      const edit = { document, names: isRewriteIntended ? ['commands'] : [], gesture };
+      const ended = keeps === 'nothing' ? builtInScriptPaths(history.present) : [];
+      const edit = { document, names: isRewriteIntended ? ['commands'] : ended, gesture };
       this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment) });
       this.showCommands(actionResult.value);
       return ok(true);

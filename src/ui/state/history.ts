@@ -10,6 +10,7 @@ import type { AuthoredDocument, Authorship } from '../../scenario/document/autho
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { topicOfStory } from '../../scenario/library/catalogue.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
 import type { KeptTries } from '../../scenario/document/tries.ts';
 
@@ -58,6 +59,12 @@ export interface Edit {
   readonly dropsTries?: boolean;
   /** Returns the moment to show after the edit. By default the playhead stays. */
   readonly moment?: (now: SimTime) => SimTime;
+}
+
+/** Returns the paths of a built-in scenario's scripted commands. They are not the user's work, so a click may drop them without a notice. */
+export function builtInScriptPaths({ document, clicks }: AuthoredDocument): string[] {
+  if (topicOfStory(document.id) === undefined) return [];
+  return document.commands.flatMap((_, index) => (clicks.includes(index) ? [] : `commands.${index}`));
 }
 
 /** Returns the undo history of a newly opened document. Each action that the user added can be undone, unless captions describe it. */

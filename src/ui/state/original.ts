@@ -1,7 +1,7 @@
 import type { Authorship } from '../../scenario/document/authorship.ts';
 import type { OriginalScenario } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
+import { healthyClusterStory } from '../../scenario/library/healthy-cluster.ts';
 
 /**
  * Returns the scenario that a document's captions were written for. It depends only on what a link carries, so the link's sender and
@@ -11,6 +11,6 @@ export async function fetchOriginalScenario(
   scenario: ScenarioDoc,
   { clicks, captioned }: Partial<Authorship>,
 ): Promise<OriginalScenario> {
-  if (scenario === aStoreDiesStory) return scenario;
+  if (scenario === healthyClusterStory) return scenario;
   return (await import('../../scenario/library/original.ts')).originalScenarioOf(scenario, clicks, captioned);
 }

@@ -1,4 +1,4 @@
-import { currentWaitsOf } from '../../model/cause.ts';
+import { blocksUntilUserActs, currentWaitsOf } from '../../model/cause.ts';
 import type { WaiterWithCause } from '../../model/cause.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { formatTimeToMs } from '../../model/time.ts';
@@ -12,8 +12,17 @@ export function resultLabel(outcome: Outcome): string {
   const wait = waitForStatusBadge(outcome);
   const words = say.outcome;
   if (atMs === 0) return words.notBegun;
+  if (result !== 'broken' && areWritesUnavailable(outcome)) return words.unavailable;
   if (wait !== undefined) return words.waiting[wait.what[0]];
   return result === 'ok' ? words.ok(safety.judged) : words.results[result];
+}
+
+/** True during a write outage that has outlasted an election timeout, or needs a repair. A held lock or a stopped client is no outage. */
+function areWritesUnavailable({ service: { gaps, stalled, waits } }: Outcome): boolean {
+  const hasOutage = gaps.some(
+    ({ untilMs, lockedKey, cause }) => untilMs === null && lockedKey === undefined && cause !== 'client',
+  );
+  return hasOutage && (stalled || waits.some(({ cause }) => blocksUntilUserActs(cause)));
 }
 
 /** Returns the wait to show on the run's status badge while the result is still ok, since a short wait does not change the result. */

@@ -1,4 +1,3 @@
-import { sum } from 'd3-array';
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { memo, useRef } from 'react';
 import { firstTrueKey } from '../base/first-true.ts';
@@ -13,6 +12,7 @@ import { authoredCaptionsSoFar } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
+import { stepDetailsThatFit } from './step-details.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 
 const CAPTIONS_MAX = 9;
@@ -73,13 +73,16 @@ export function ProtocolStepsNav({
       {step.words} {isDone(step) && <b>{formatStepTime(step, steps, stepsFrom)}</b>}
     </span>
   );
-  // If the steps' names do not all fit, the steps are drawn as dots, and only the current one is named.
   const font = labelFont(14.5, unit, 600, 12);
-  const widthOf = (step: ProtocolStep) =>
-    textWidth(`${step.words} ${isDone(step) ? formatStepTime(step, steps, stepsFrom) : ''}`, font) +
-    STEP_EM * font.px;
+  const widths = steps.map((step) => {
+    const time = isDone(step) ? formatStepTime(step, steps, stepsFrom) : '';
+    const widthOf = (text: string) => textWidth(text, font) + STEP_EM * font.px;
+    return { dot: widthOf(''), name: widthOf(step.words), time: widthOf(`${step.words} ${time}`) };
+  });
+  const details = stepDetailsThatFit(widths, Math.max(0, lastDoneIndex), w);
+  // If only the current step can be named, its name follows a compact row of dots.
   const fit = firstTrueKey(
-    { words: sum(steps, widthOf) <= w, dots: steps.length * DOT_PX + WORDS_LEAST_PX <= w },
+    { words: details !== null, dots: steps.length * DOT_PX + WORDS_LEAST_PX <= w },
     'current',
   );
   return (
@@ -95,6 +98,7 @@ export function ProtocolStepsNav({
             },
             'done',
           )}
+          data-shows={details?.[index]}
           aria-current={index === lastDoneIndex ? 'step' : undefined}
           disabled={step.at === null}
           onClick={() => goToStep(step.at ?? 0)}

@@ -30,28 +30,35 @@ function hasFault({ faults, processes, load }: Frame): boolean {
   return faults.length > 0 || isStopped || load.times > 1;
 }
 
+/** True while `condition` holds, and for `LINGER_MS` of simulated time afterwards. */
+function useLingering(condition: boolean, atMs: number): boolean {
+  const [heldAtMs, setHeldAtMs] = useState(-Infinity);
+  if (condition && heldAtMs !== atMs) setHeldAtMs(atMs);
+  return atMs >= heldAtMs && atMs <= heldAtMs + LINGER_MS;
+}
+
 /**
  * The main view's button for the What if? tab. While something waits or is broken, it reads "What would help?", and searches for remedies
- * at once. It is hidden in a lesson, and while it would only open the tab that is already open.
+ * at once. It is highlighted only while something waits. It is hidden in a lesson, and while it would only open the tab that is already open.
  */
 export function WhatIfButton() {
   const page = usePage();
-  const { atMs, waits, isOffered, isOpen, canHelp } = useUi((state) => {
+  const { atMs, waits, isWaiting, isOffered, isOpen, canHelp } = useUi((state) => {
     const { shown, lesson, embed, tradeOff, tool, history, pendingSeek } = state;
     return {
       atMs: shown?.outcome.atMs ?? -1,
       waits: shown !== null && (hasFault(shown) || hasWait(shown.outcome)),
+      isWaiting: shown !== null && hasWait(shown.outcome),
       isOffered: lesson?.isOpen !== true && (embed === null || isTradeOffPlotAvailable(state)),
       isOpen: isWhatIf(tool),
       canHelp:
         pendingSeek === null && embed === null && tradeOff === null && !(tool === 'tries' && history?.tries),
     };
   });
-  const [waitedAtMs, setWaitedAtMs] = useState(-Infinity);
-  if (waits && waitedAtMs !== atMs) setWaitedAtMs(atMs);
+  const lingers = useLingering(waits, atMs);
+  const isUrgent = useLingering(isWaiting, atMs);
   const commands = useUi((state) => state.commands);
   const flaps = useMemo(() => commands.filter(isFaultOrRepair), [commands]);
-  const lingers = atMs >= waitedAtMs && atMs <= waitedAtMs + LINGER_MS;
   const isWrong = canHelp && (lingers || isBetweenFlaps(flaps, atMs * US_PER_MS));
   if (!isOffered || (isOpen && !isWrong)) return null;
   const ask = async () => {
@@ -63,6 +70,7 @@ export function WhatIfButton() {
     <Button
       className="story-help"
       data-wrong={isWrong || undefined}
+      data-urgent={(isWrong && isUrgent) || undefined}
       onClick={() => (isWrong ? void ask() : showWhatIf(page.controller))}
     >
       {isWrong ? say.timeline.help : say.dock.whatIf}

@@ -19,6 +19,7 @@ export const outcome = {
     'waiter.view': 'View stalled',
     'waiter.command': 'Command pending',
   },
+  unavailable: 'Writes unavailable',
   notBegun: 'Nothing has run yet',
   parts: {
     safety: 'Safety',

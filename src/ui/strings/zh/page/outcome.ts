@@ -13,6 +13,7 @@ export const outcome: Strings['outcome'] = {
     'waiter.view': '视图在等待',
     'waiter.command': '命令在等待',
   },
+  unavailable: '写入不可用',
   notBegun: '还没有开始运行',
   parts: {
     safety: '安全性',

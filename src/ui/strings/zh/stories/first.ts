@@ -1,6 +1,17 @@
 import type { StoryTranslations } from './words.ts';
 
 export const FIRST_STORIES_ZH = {
+  'healthy-cluster': {
+    english: '',
+    title: '健康的集群',
+    shows:
+      '6 个 Region 的副本分布在 3 个可用区，使用混合逻辑时钟 (HLC)，并通过 changefeed 同步到下游集群。没有脚本：可以分裂或合并 Region、迁移 leader 或终止 capture，观察各自的代价。',
+    beats: {
+      regions: '每个可用区都有各 Region 的一个副本，实心的是 leader。',
+      clocks: '每个 store 都有一个混合逻辑时钟，收到带有更新时间戳的消息时会向前跳。',
+      watermarks: '每个 Region 的 resolved ts 是一条水位线：不会再有时间戳更早的写入到达。',
+    },
+  },
   'a-store-dies': {
     english: '92256461',
     title: '一个 store 宕机',
