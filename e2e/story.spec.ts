@@ -169,7 +169,7 @@ test('the clocks can be switched to HLC, and a new leader then compares its own 
   await expect(caption(page)).toContainText('Your turn');
   expect((await frameOf(page)).at).toBe(10_000_000);
   await clickAndSeek(page, /^Transfer leader/, '12s');
-  await expect(button(page, /^its clock is already ahead/)).toBeVisible();
+  await expect(button(page, /^its HLC is past the Region’s max ts/)).toBeVisible();
 });
 
 test('dragging the timeline seeks, and a step seeks to its moment', async ({ page }) => {

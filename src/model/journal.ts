@@ -119,6 +119,8 @@ export interface RaftMessageRow {
 
 /** What a Raft message carries. The fields are those of etcd's `raftpb.Message`. */
 export interface RaftMessageContent {
+  /** The message's real name, such as `MsgApp`. */
+  readonly type: string;
   readonly term: number;
   readonly index: number;
   readonly entries: number;

@@ -135,7 +135,7 @@ function stageOf({ scenario, engine, frame }: ReturnType<typeof runOf>) {
     const locks = layoutLocks(drawn.drawn, frame, layout, axis);
     const pills = layoutTxnPills(drawn.drawn, locks, layout, axis, frame.at);
     return [
-      layout.bands.map((band, i) => layoutLabels(layout, band, i === 0)),
+      layout.bands.map((band) => layoutLabels(layout, band)),
       layoutArrows(painter.messages, layout),
       layoutOverlays({ ...scene, txns: drawn, state, frame, scenario, lit: new Set(), previewed: undefined }),
       layoutLockWaitArrows(pills, drawn.drawn, locks, { layout, axis }),

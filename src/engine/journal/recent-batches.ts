@@ -49,8 +49,9 @@ export class RecentRaftBatches {
       (item) => item.region === region && raftLabel(item.message) === label,
     )?.message;
     if (message === undefined) return null;
-    const { term, index, entries, commit, reject, snapshot } = message;
+    const { type, term, index, entries, commit, reject, snapshot } = message;
     return {
+      type,
       term,
       index: snapshot?.index ?? index,
       entries: entries.length,

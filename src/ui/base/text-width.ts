@@ -61,6 +61,11 @@ export function fitTextToWidth(text: string, font: Font, width: number): string 
   return longestFit;
 }
 
+/** Returns the first of `texts` that fits into `width`; undefined if none does. */
+export function firstTextThatFits(texts: readonly string[], font: Font, width: number): string | undefined {
+  return texts.find((text) => textWidth(text, font) <= width);
+}
+
 /** Clears the cache of text widths. A font that loads late changes every width. */
 export function forgetWidths(): void {
   widthCache.clear();

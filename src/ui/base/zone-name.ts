@@ -1,13 +1,20 @@
 import type { ZoneRow, Frame } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 
+const NUMBERED_ZONE = /^(?:AZ|Data centre|Zone) (\d+)$/;
+
 /**
  * Returns a zone's display name. "Zone 1" and "Data centre 1", as saved documents have them, become the page's "AZ 1"; any other name is
  * kept.
  */
 export function zoneName({ name }: ZoneRow): string {
-  const number = /^(?:AZ|Data centre|Zone) (\d+)$/.exec(name)?.[1];
+  const number = NUMBERED_ZONE.exec(name)?.[1];
   return number === undefined ? name : say.story.zone(number);
+}
+
+/** Like `zoneName`, for a narrow diagram: a numbered zone is "AZ 1" in every language. */
+export function briefZoneName({ name }: ZoneRow): string {
+  return name.replace(NUMBERED_ZONE, 'AZ $1');
 }
 
 /** Returns the display name of the zone `id`, or the id if the frame has no such zone. */

@@ -30,11 +30,11 @@ function lastStep(event: TraceEvent, clockBefore = 0) {
 }
 
 test.each([
-  [90, 101, 'it advances its clock'],
-  [150, 150, 'its clock is already ahead'],
-  [101, 101, 'its clock is already ahead'],
-  [90, 150, 'its clock is already ahead'],
-  [90, 90, 'its clock stays behind'],
+  [90, 101, 'its HLC jumps past the Region’s max ts'],
+  [150, 150, 'its HLC is past the Region’s max ts'],
+  [101, 101, 'its HLC is past the Region’s max ts'],
+  [90, 150, 'its HLC is past the Region’s max ts'],
+  [90, 90, 'its HLC stays below the Region’s max ts'],
 ])('with a largest timestamp of 100, a clock that goes from %i to %i: %s', (before, after, words) => {
   const led = { kind: 'ts.led', region: 1, store: 2, term: 7, maxTs: 100 as Ts, clock: after as Ts } as const;
   expect(lastStep(led, before)).toMatchObject({ words, at: 1 });

@@ -4,7 +4,7 @@ import { refTo } from '../base/refs.ts';
 import type { Rect } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
 import { StageButton } from '../stage/stage-button.tsx';
-import { InlineRepairButton } from '../stage/zone-rows.tsx';
+import { InlineRepairButton } from '../stage/inline-repair-button.tsx';
 import { processTitle } from './drawing.tsx';
 import { roleOrHealthText } from './status.ts';
 

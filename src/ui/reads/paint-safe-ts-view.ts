@@ -13,7 +13,7 @@ import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { nameLevels } from '../tide/level-names.ts';
 import { paintLineToRootCause, tideWithStripAbove } from '../tide/paint-cause-line.ts';
-import { timestampAgeUs, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
+import { timestampAgeUs, paintResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
 import {
   requestedStalenessUs,
   hasReadJustEnded,
@@ -26,6 +26,9 @@ import { lineToCauseOfStuckSafeTs, oldestSafeTsInZone, safeTsColumns } from './s
 import type { SafeTsColumn } from './safe-ts-columns.ts';
 import type { Ts } from '../../model/ts.ts';
 import { drawHatching } from '../base/canvas.ts';
+
+/** The most lines that are drawn from a stuck safe ts to its cause. More would hide the cluster, and mostly end at the same cause. */
+const CAUSE_LINES_MAX = 2;
 
 /** A column's resolved ts and safe ts as y coordinates; null for a timestamp that the column lacks. */
 interface Levels extends SafeTsColumn {

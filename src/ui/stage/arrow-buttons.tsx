@@ -2,8 +2,8 @@ import { Fragment, Suspense } from 'react';
 import { refTo } from '../base/refs.ts';
 import { usePage, useUiFields } from '../state/context.ts';
 import { openMessageArrowPopover } from '../state/messages.ts';
-import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
+import { messageTitle } from './stage-tooltip.tsx';
 import { rectStyle } from './stage-button.tsx';
 
 const ArrowCard = lazyWithPrefetch(async () => (await import('./arrow-card.tsx')).ArrowCard);
@@ -16,7 +16,7 @@ export function MessageArrowButtons() {
     const { key, box, path, message } = spot;
     const ref = refTo.message(message.seq);
     const isOpen = key === open && selection === ref;
-    const name = `Region ${message.region}: ${say.arrow.name(message.label, say.story.process(message.from), say.story.process(message.to))}`;
+    const name = messageTitle(message);
     return (
       <Fragment key={key}>
         <button

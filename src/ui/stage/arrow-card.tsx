@@ -53,6 +53,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowHi
         >
           <small>{name}</small>
           <p aria-live="polite">{content && words.content(message.label, content)}</p>
+          {content && <small>{words.fields(content)}</small>}
           {message.doomed && <small>{words.doomed}</small>}
           {message.waits === true && <small>{words.waits}</small>}
           {content !== null && content.others > 0 && <small>{words.batch(content.others)}</small>}

@@ -14,12 +14,13 @@ import { idleCaptureLabels } from './idle-capture.ts';
 import { subscriptionGapLabels, SubscriptionGapOverlay } from './subscription-gaps.tsx';
 import { spanExtentOf } from './render-state.ts';
 import { usePage } from '../state/context.ts';
+import { isCourseLessonOpen } from '../state/lesson.ts';
 import { formatAge } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
 import { targetBarWords } from './target-bar-words.ts';
-import { InlineRepairButton } from './zone-rows.tsx';
+import { InlineRepairButton } from './inline-repair-button.tsx';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
 export function CaptureRows(props: StageRowProps) {
@@ -52,6 +53,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
   const ref = refTo.process(process);
   const name = serverName(process);
   const spans = drawnSpansOfCapture(props, capture);
+  const slowestSpan = slowestSpanOf(props);
   const pad = Math.min(3.5 * layout.unit, lane.h / 8);
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
@@ -100,7 +102,9 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
         const [from, to] = spanExtentOf(span, props);
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
+        const isSlowest = how === 'copies' && span.span === slowestSpan;
         const labelChoices = [
+          ...(isSlowest && !layout.isCompact ? [words.slowestSpan(range), words.slowestSpanBrief(range)] : []),
           owner && layout.isCompact && how === 'copies' && i === 0 ? words.owner : words.span[how](range),
           range,
         ];
@@ -118,6 +122,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
               className="stage-span"
               hasActions
               state={how}
+              isLit={isSlowest}
               onChoose={showFeed}
               isPreviewed={previewed?.about.includes(ref) === true}
               box={box}
@@ -143,6 +148,13 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
       )}
     </>
   );
+}
+
+/** Returns the span whose checkpoint is the changefeed's, as its owner reports it; undefined if there is no other span to compare with. */
+function slowestSpanOf({ frame, changefeed, state }: StageRowProps): string | undefined {
+  const row = frame.changefeeds.find(({ id }) => id === changefeed);
+  if (row === undefined || row.spans.length < 2 || isCourseLessonOpen(state)) return undefined;
+  return row.heldBy.find((reason) => reason[0] === 'held.span')?.[1];
 }
 
 /** Says why a capture's lane is empty. */

@@ -7,6 +7,7 @@ import type { KeyAxisColumn } from './key-axis.ts';
 import { columnGapFor } from './layout.ts';
 import type { StoreRowLayout } from './layout.ts';
 import { xOfWrite } from './render-state.ts';
+import { isCourseLessonOpen } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
@@ -18,7 +19,7 @@ import type { Rect } from '../base/geometry.ts';
 export const regionRequestRate = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
 /** A cell narrower than this does not show its term, commit index and election timer. */
-const DETAIL_MIN_WIDTH_PX = 106;
+const DETAIL_MIN_WIDTH_PX = 98;
 
 interface CellProps extends StageRowProps {
   readonly line: StoreRowLayout;
@@ -142,6 +143,14 @@ function withRole({ layout, hasDetail }: CellProps, words: string, w: number): s
     : words;
 }
 
+/** Returns the term to show after a leader's role; null for other roles, in a lesson, and where it does not fit. */
+function termBeside({ peer, layout, state }: CellProps, words: string, w: number): string | null {
+  const { leader, newLeader, term } = say.story.stage;
+  if ((words !== leader && words !== newLeader) || isCourseLessonOpen(state)) return null;
+  const text = term(peer.term);
+  return widthOf(`${words} `, layout.unit) + textWidth(text, labelFont(12.5, layout.unit)) + 6 <= w ? text : null;
+}
+
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const { peer, column, layout } = props;
   const threadX = column.cellW === undefined ? lineThrough(props) : null;
@@ -149,6 +158,13 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const isPlainFollower = words === say.story.stage.follower;
   if (props.hasDetail && threadX === null && w >= DETAIL_MIN_WIDTH_PX)
     return <Detail peer={peer} words={isPlainFollower ? '' : words} room={textRoomPx} unit={layout.unit} />;
+  const term = threadX === null ? termBeside(props, words, w) : null;
+  if (term !== null)
+    return (
+      <span>
+        {words} <small className="stage-term">{term}</small>
+      </span>
+    );
   const isLabelFitting = textRoomPx > widthOf(words, layout.unit) + 4;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - textRoomPx - 4)) / 2;
   // Omit the label "follower" beside a Raft log or locks, which push it to where arrows or lines would cross it.

@@ -1,3 +1,4 @@
+import { haveSameRoot, type Cause } from '../../model/cause.ts';
 import { decodeRawKey, describeBoundary, encodeRawKey } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { fitTextToWidth, labelFont, textWidth } from '../base/text-width.ts';
@@ -10,11 +11,11 @@ import { waitingWritesIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { LabelPlacer, slideInto } from '../base/place-labels.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
-import { pdMemberBoxes } from './layout.ts';
+import { clockSwitchBox, pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
 import { LoadControl, loadControlBox } from './load-control.tsx';
 import { xOfWrite } from './render-state.ts';
-import { lessonIfOpen } from '../state/lesson.ts';
+import { isCourseLessonOpen, lessonIfOpen } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
@@ -90,7 +91,8 @@ function AxisName({ layout, frame, axis, state }: StageRowProps) {
         {pinnedLog === null ? say.causes.log.open : say.causes.log.close}
       </button>
     );
-  if (layout.isCompact) return <b>{words.regions}</b>;
+  const hasSwitch = state.embed === null && !isCourseLessonOpen(state) && clockSwitchBox(layout) !== null;
+  if (layout.isCompact || hasSwitch) return <b>{words.regions}</b>;
   return <small className="truncate">{words.keys(upstreamRegions(frame.regions).length)}</small>;
 }
 
@@ -115,7 +117,12 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state 
     // The Region's number is centred between its two boundary keys, so reserve the width of the longer key on both sides.
     const keysW = Math.max(...[typedKey, nextKey].map((key) => textWidth(key ?? '', keyFont(layout.unit))));
     const x = column.x + column.w / 2;
+    const range = say.story.stage.range(region.startWords, region.endWords);
+    const withRangeW =
+      textWidth(`Region ${id} `, labelFont(15, layout.unit, 600, 12)) + textWidth(range, labelFont(13.5, layout.unit));
+    const hasRange = !isNew && withRangeW + keysW + 10 <= cellExtentOf(column).w;
     return {
+      range: hasRange ? range : null,
       column,
       index,
       region,
@@ -141,7 +148,11 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state 
     const box = placer.place({ texts: [`${id}`], boxesOf, bounds: rect(x - w, 0, 2 * w, 1) })?.box;
     if (box !== undefined) shifts.set(id, Math.round(box.x + w / 2 - x));
   }
-  return columnHeaders.map((head) => ({ ...head, shift: shifts.get(head.id) ?? null }));
+  return columnHeaders.map((head, i) => ({
+    ...head,
+    shift: shifts.get(head.id) ?? null,
+    isStartKeyInRange: head.range !== null || (columnHeaders[i - 1]?.range ?? null) !== null,
+  }));
 }
 
 type RegionHead = ReturnType<typeof headsOf>[number];
@@ -156,6 +167,12 @@ function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & {
   const ref = refTo.region(region.id);
   const words = say.story.stage;
   const label = () => {
+    if (head.range !== null)
+      return (
+        <span>
+          Region {id} <small>{head.range}</small>
+        </span>
+      );
     if (head.isNew && column.w - head.keysW > 3.2 * head.w) return words.newRegion(region.id);
     if (cellExtentOf(column).w - head.keysW > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
     return shift === 0 ? id : shift !== null && <span style={{ translate: shift }}>{id}</span>;
@@ -192,7 +209,7 @@ function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & {
 
 /**
  * The label of the boundary key between two columns. A key that a command named is shortened to fit; any other is shown only if it is short
- * and has room.
+ * and has room, and no Region's range shows it already.
  */
 function Boundary({
   before,
@@ -210,7 +227,7 @@ function Boundary({
   const { header, unit, isCompact } = layout;
   const columnW = Math.min(before.w, after.w);
   const start = decodeRawKey(after.startKey);
-  if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
+  if (typedKey === undefined && (head.isStartKeyInRange || isCompact || columnW <= 48 || start.length > 2)) return null;
   const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
   // Hide a truncated boundary key while transactions are drawn: it fills the space between two Region numbers, so its background would
   // hide their lines.
@@ -227,6 +244,14 @@ function Boundary({
   );
 }
 
+/** Waiting writes that one pill counts. It reaches from the column at `from` to that at `to`. */
+interface WaitingGroup {
+  readonly from: number;
+  readonly to: number;
+  readonly count: number;
+  readonly cause: Cause | undefined;
+}
+
 /**
  * The pills above the Regions, which count the waiting writes. If there is room, a pill also shows the followed write with its timestamp,
  * or that a Region is frozen.
@@ -236,16 +261,17 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
   const { client, isCompact, unit } = layout;
   const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
   const placer = new LabelPlacer();
-  const pillAt = (label: string, x: number, w: number, isWrite = false) => {
+  const pillAt = (label: string, x: number, w: number, kind: 'wait' | 'wide' | 'write' = 'wait') => {
     const boxesOf = () => [slideInto(rect(x - w / 2, client.y + 1, w, client.h - 5), client)];
     const box = placer.place({ texts: [label], boxesOf, bounds: client })?.box;
     return (
       box && (
         <span
-          key={`${isWrite || x}`}
+          key={kind === 'write' ? kind : x}
           className="stage-pill"
           data-lit=""
-          data-write={isWrite ? '' : undefined}
+          data-write={kind === 'write' ? '' : undefined}
+          data-wide={kind === 'wide' || undefined}
           style={rectStyle(box)}
         >
           {label}
@@ -256,29 +282,32 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
   const words = say.story.stage;
   const waitWords = (count: number) => words.wait(count, isCompact, journal?.isSample ?? false);
   const waitingW = widthOf(waitWords(10));
-  const groups: { x: number; count: number }[] = [];
-  const waitingWrites = waitingWritesIn(journal);
-  const centreXs = waitingWrites.map((write) => {
+  const groups: WaitingGroup[] = [];
+  const waitingWrites = waitingWritesIn(journal).map((write) => {
     const x = xOfWrite(write, axis);
     const column = axis.columns.findLast((each) => each.x <= x);
-    return clamp(
-      column === undefined ? x : column.x + column.w / 2,
-      client.x + waitingW / 2,
-      client.x + client.w - waitingW / 2,
+    const wait = frame.outcome.service.waits.find(
+      ({ regions }) => regions.length === 0 || column?.regions.some((id) => regions.includes(id)),
     );
+    const centre = column === undefined ? x : column.x + column.w / 2;
+    return { x: clamp(centre, client.x + waitingW / 2, client.x + client.w - waitingW / 2), cause: wait?.cause };
   });
-  for (const x of centreXs.sort((a, b) => a - b)) {
+  // Writes share a pill if they are close together, or if they are neighbors that wait for the same cause.
+  for (const { x, cause } of waitingWrites.sort((a, b) => a.x - b.x)) {
     const last = groups.at(-1);
-    if (last !== undefined && x - last.x < waitingW) last.count++;
-    else groups.push({ x, count: 1 });
+    const hasSameCause = last?.cause !== undefined && cause !== undefined && haveSameRoot(last.cause, cause);
+    if (last === undefined || (x - last.to >= waitingW && !hasSameCause)) groups.push({ from: x, to: x, count: 1, cause });
+    else Object.assign(last, { count: last.count + 1, to: hasSameCause ? x : last.to });
   }
   const { followed } = narrative;
-  const waits = groups.map(({ x, count }) => pillAt(waitWords(count), x, waitingW));
+  const waits = groups.map(({ from, to, count }) =>
+    pillAt(waitWords(count), (from + to) / 2, to - from + waitingW, to > from ? 'wide' : 'wait'),
+  );
   if (followed !== null && followed.write.at <= cursor) {
     const { write, stampedAt, ts } = followed;
     const stamp = stampedAt <= cursor && ts !== TS_ZERO ? shortTs(ts) : '';
     const text = words.write(write.op, isCompact ? '' : shortKey(write.key), stamp);
-    return [...waits, pillAt(text, xOfWrite(write, axis), widthOf(text), true)];
+    return [...waits, pillAt(text, xOfWrite(write, axis), widthOf(text), 'write')];
   }
   if (waits.length > 0) return waits;
   return regionsFrozenByMerge(frame)

@@ -1,80 +1,82 @@
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { zoneName } from '../base/zone-name.ts';
+import { briefZoneName, zoneName } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
+import type { ZoneRow } from '../../model/frame.ts';
 import type { ZoneBand, StoreRowLayout, StageLayout } from './layout.ts';
 
+/** The width of a zone's label `RTT 1.5 ms` at a font size of 11 px, with a gap after it. */
+const ROUND_TRIP_PX = 60;
+
 export interface StoreLabelBoxes {
+  /** The outline of the store inside its zone, around its labels and replicas. */
+  readonly card: Rect;
   readonly name: Rect;
   /** The box of the store's clock; null if there is no room. */
   readonly clock: Rect | null;
+  /** The box beside the store's name that says what kind of clock it has; null if there is no room. */
+  readonly clockKind: Rect | null;
 }
 
 interface LabelBoxes {
   readonly zone: Rect;
+  /** The box of the round trip to the other zones, below the zone's name; null if there is no room. */
+  readonly roundTrip: Rect | null;
   readonly ofLine: (line: StoreRowLayout<unknown>) => StoreLabelBoxes;
-  /** The box of the hint that explains timestamps, below the first clock; null if it is not shown. */
-  readonly hint: Rect | null;
 }
 
-/** Lays out the labels to the left of a zone's band: the zone's name, and each store's name and clock. */
+export function zoneLabelOf({ isCompact }: StageLayout<unknown>, zone: ZoneRow): string {
+  return isCompact ? briefZoneName(zone) : zoneName(zone);
+}
+
+/** Lays out the left side of a zone's band: a column with the zone's name, and beside it a card for each store with its name and clock. */
 export function layoutLabels(
   layout: StageLayout<unknown>,
   band: ZoneBand<unknown>,
-  isFirst: boolean,
   wantsClock = true,
 ): LabelBoxes {
   const { unit, isCompact, isCrowded, header } = layout;
   const left = isCompact ? 4 : 12 * unit;
   const lineH = Math.max(14, 20 * unit);
   const font = labelFont(15, unit, 600, 12);
-  const maxNameWidth = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneName(zone), font)));
-  // On a phone a store's label is only its number, which leaves more room for the zone's name.
+  const nameW = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneLabelOf(layout, zone), font)));
+  const wantedW = isCompact ? nameW + 5 : Math.max(nameW + 8, ROUND_TRIP_PX * Math.max(1, 1.1 * unit));
   const [onPhone, otherwise] = isCrowded ? [0.6, 0.36] : [0.75, 0.6];
-  const share = isCompact ? onPhone : otherwise;
-  const zoneW = Math.min((header.x - left) * share, maxNameWidth + 8);
-  const box = { ...band.box, h: band.box.h - band.readersH };
-  const centredBox = rect(left, box.y + (box.h - lineH) / 2, zoneW, lineH);
-  return isCrowded
-    ? listed(layout, centredBox)
-    : single(layout, { ...band, box }, centredBox, isFirst, wantsClock);
-}
+  const zoneW = Math.min((header.x - left) * (isCompact ? onPhone : otherwise), wantedW);
+  const h = band.box.h - band.readersH;
+  const hasTwoLines = h >= 2 * lineH;
+  const zone = rect(left, band.box.y + (h - (hasTwoLines ? 2 : 1) * lineH) / 2, zoneW, lineH);
+  const cardX = left + zoneW;
+  const cardW = Math.min(band.box.w - (isCompact ? 0 : 3), header.x + header.w + 3) - cardX;
+  const x = cardX + (isCompact ? 3 : Math.max(6, 9 * unit));
+  const textW = header.x - x - (isCompact ? 0 : 2);
 
-/** Lays out the labels when zones have several stores: the stores are listed beside the zone's name, each with its clock. */
-function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): LabelBoxes {
-  const x = zone.x + zone.w;
-  const nameW = isCompact ? header.x - x - 2 : Math.max(48, 56 * unit);
-  const ofLine = ({ y, h }: StoreRowLayout<unknown>) => ({
-    name: rect(x, y, nameW, h),
-    clock: !isCompact && h >= 11 ? rect(x + nameW, y, header.x - x - nameW - 6, h) : null,
-  });
-  return { zone, ofLine, hint: null };
-}
-
-/** Lays out the labels of a zone with one store: the zone's and the store's name, and below them the clock if the band is high enough. */
-function single(
-  { header, isCompact }: StageLayout<unknown>,
-  { box, isFolded }: ZoneBand<unknown>,
-  centred: Rect,
-  isFirst: boolean,
-  wantsClock: boolean,
-): LabelBoxes {
-  const { x: left, w: zoneW, h: lineH } = centred;
-  const line = (y: number, h = lineH) => rect(left, y, header.x - left, h);
-  const topFor = (lines: number) => box.y + (box.h - lines * lineH) / 2;
-  // On a phone the zone's name has a line of its own, if the zone's band is three lines high.
-  if (isCompact && box.h >= 3 * lineH) {
-    const top = topFor(3);
-    const name = { ...line(top + lineH), w: header.x - left - 2 };
-    return { zone: line(top), ofLine: () => ({ name, clock: line(top + 2 * lineH, lineH + 2) }), hint: null };
-  }
-  const hasClock = wantsClock && box.h >= 2 * lineH;
-  const hasHint = hasClock && isFirst && !isCompact && !isFolded && box.h > 3.4 * lineH;
-  const top = topFor((hasClock ? 2 : 1) + (hasHint ? 0.8 : 0));
-  const name = rect(left + zoneW, top, header.x - left - zoneW - 2, lineH);
+  // With several stores in a zone, each has one line. Otherwise the clock is below the store's name, if the band is high enough.
+  const listed = ({ y, h: rowH }: StoreRowLayout<unknown>): StoreLabelBoxes => {
+    const w = isCompact ? textW : Math.max(44, 52 * unit);
+    return {
+      card: rect(cardX, y + 0.5, cardW, rowH - 1),
+      name: rect(x, y, w, rowH),
+      clock: !isCompact && rowH >= 11 ? rect(x + w, y, textW - w, rowH) : null,
+      clockKind: null,
+    };
+  };
+  const single = ({ y, h: rowH, cellH }: StoreRowLayout<unknown>): StoreLabelBoxes => {
+    const cardH = Math.min(rowH - 3, Math.max(cellH, 2 * lineH) + 14 * unit);
+    const card = rect(cardX, y + (rowH - cardH) / 2, cardW, cardH);
+    if (!wantsClock || !hasTwoLines)
+      return { card, name: rect(x, y + (rowH - lineH) / 2, textW, lineH), clock: null, clockKind: null };
+    const w = Math.min(textW, Math.max(isCompact ? 39 : 44, 54 * unit));
+    return {
+      card,
+      name: rect(x, zone.y, w, lineH),
+      clock: rect(x, zone.y + lineH, textW, lineH),
+      clockKind: rect(x + w, zone.y, textW - w, lineH),
+    };
+  };
   return {
-    zone: { ...centred, y: top },
-    ofLine: () => ({ name, clock: hasClock ? line(top + lineH, lineH + 2) : null }),
-    hint: hasHint ? line(top + 2 * lineH + 2, 0.8 * lineH) : null,
+    zone,
+    roundTrip: hasTwoLines ? { ...zone, y: zone.y + lineH } : null,
+    ofLine: isCrowded ? listed : single,
   };
 }

@@ -19,7 +19,7 @@ import { textWidth } from '../base/text-width.ts';
 import { endpointName, statusNotesInFrame } from '../causes/status-notes.ts';
 import { say } from '../strings/index.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
-import { leaderRuleTagOf, zoneRoundTripTagOf } from './zone-tags.ts';
+import { leaderRuleTagOf } from './zone-tags.ts';
 
 /** The greatest width of a span's label, which is centred in the span. */
 const SPAN_LABEL_MAX_PX = 170;
@@ -38,7 +38,7 @@ export type Overlays = ReturnType<typeof layoutOverlays>;
  * timers. `boxes` has all DOM text that a label on the canvas could reach.
  */
 export function layoutOverlays(props: StageRowProps) {
-  const { layout, axis, frame, state, scenario } = props;
+  const { layout, axis, frame, state } = props;
   const { header, bands, choice } = layout;
   const { openLog } = state;
   const column = axis.columnOf(openLog?.region ?? 0);
@@ -53,9 +53,7 @@ export function layoutOverlays(props: StageRowProps) {
     isLogOpen && strip.h >= 14 && strip.w > 2 * LEGEND_WIDTH_PX ? [{ box: keyBox, hasUnapplied }] : [];
   const tags = bands.flatMap((band) =>
     zoneCutFault(frame.faults, band.zone.id) === undefined
-      ? [zoneRoundTripTagOf(scenario, layout, band), leaderRuleTagOf(frame, layout, band)].flatMap(
-          (tag) => tag?.box ?? [],
-        )
+      ? (leaderRuleTagOf(frame, layout, band)?.box ?? [])
       : { x: header.x, y: band.box.y - 2, ...RECONNECT_BUTTON_PX },
   );
   const fixed = [...tags, ...[...key, ...backlogs].map(({ box }) => box), ...(props.txns?.waitLabels ?? [])];

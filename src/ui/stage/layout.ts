@@ -18,6 +18,9 @@ const SLIT_PX = 260;
 const PLOT_IN_VIEW_LEAST_PX = 120;
 /** A phone whose cluster diagram is at least this wide lies on its side. */
 const SIDEWAYS_PHONE_PX = 520;
+/** From this width of the cluster diagram on, its labels have room for clocks in full, and for the switch between their designs. */
+const WIDE_STAGE_PX = 800;
+const WIDE_LABELS_PX = 204;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 /** The least height of a disaster's picture: the two clusters' histories, with the recovery cards below them. */
@@ -388,7 +391,7 @@ function fixedHeights(
   const targetH = px(32, 24);
   // The zones share the remaining height with the resolved-ts view or the story's own picture, if there is one.
   const sharesHeight = only !== 'map' && (hasResolvedTsView(content) || hasSubject);
-  const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
+  const gaps = { switched: px(30, 28), plain: isStacked ? 17 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = content;
   const sinkH = hasSink(content) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
   // If the chart is beside the resolved-ts view, its table of metrics is only as tall as the rows below that view. So make those rows tall
@@ -505,10 +508,11 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], conten
 }
 
 function labelWidth(
-  { isCompact, isCrowded, px }: LayoutSpace,
+  { isCompact, isCrowded, stageW, px }: LayoutSpace,
   { hasSubject, hasLocks = false }: StageContentOptions,
 ): number {
-  if (isCompact) return isCrowded || hasSubject || hasLocks ? px(96, 96) : px(80, 80);
+  if (isCompact) return isCrowded || hasSubject || hasLocks ? px(96, 96) : px(102, 102);
+  if (stageW >= WIDE_STAGE_PX && !hasLocks) return px(236, WIDE_LABELS_PX);
   return isCrowded ? px(214, 180) : px(196, 172);
 }
 
@@ -598,6 +602,12 @@ function bandsOf<S>(
 /** Returns how far above the chart its title is centred, in pixels: level with the Regions' names, even if those are hidden. */
 export function chartTitleOffset({ unit }: StageLayout): number {
   return Math.round(Math.max(22, 32 * unit)) / 2;
+}
+
+/** Returns the place of the switch between the designs of timestamps, right above the stores' clocks; null if it has no room there. */
+export function clockSwitchBox({ header, bands, hasPresent, hasLocks }: StageLayout<unknown>): Rect | null {
+  const hasRoom = hasPresent && !hasLocks && bands.length > 0 && header.h > 0 && header.x >= WIDE_LABELS_PX;
+  return hasRoom ? { ...header, x: 0, w: header.x - 6 } : null;
 }
 
 /** Returns each PD member with its box in PD's row; empty if that row is not shown. */

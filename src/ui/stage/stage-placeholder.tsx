@@ -3,10 +3,9 @@ import { captureProcess } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Rect } from '../base/geometry.ts';
 import { rect } from '../base/geometry.ts';
-import { zoneName } from '../base/zone-name.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { layoutLabels } from './layout-labels.ts';
+import { layoutLabels, zoneLabelOf } from './layout-labels.ts';
 import type { StageLayout } from './layout.ts';
 import { rectStyle } from './stage-button.tsx';
 
@@ -56,12 +55,12 @@ export function StagePlaceholder({
               </span>
             ))}
           {layout.bands.map((band) => {
-            const labels = layoutLabels(layout, band, false);
+            const labels = layoutLabels(layout, band);
             return (
               <Fragment key={band.zone.id}>
                 <div className="stage-band" style={rectStyle(band.box)} />
                 <span className="stage-zone" style={rectStyle(labels.zone)}>
-                  <span className="truncate">{zoneName(band.zone)}</span>
+                  <span className="truncate">{zoneLabelOf(layout, band.zone)}</span>
                 </span>
                 {band.lines.map((line) => {
                   const { name } = labels.ofLine(line);

@@ -1,7 +1,7 @@
-import { CROSS_CITY_MIN_US, roundTripUs } from '../../scenario/document/distances.ts';
+import { roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rect, type Rect } from '../base/geometry.ts';
-import { layoutLabels } from './layout-labels.ts';
+import { rect } from '../base/geometry.ts';
+import { formatRoundTrip } from '../strings/format.ts';
 import type { StageLayout, ZoneBand } from './layout.ts';
 import type { Frame } from '../../model/frame.ts';
 import { whereLeadersAre } from '../../model/placement/leader-zones.ts';
@@ -9,27 +9,25 @@ import { textWidth } from '../base/text-width.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 
-const TAG_PX = { w: 90, h: 14 };
+const TAG_HEIGHT_PX = 14;
 
 /**
- * Returns a zone's round-trip time from the client, and the box of the tag that shows it; null for a near zone, and where the column of names
- * is too narrow.
+ * Describes the round trips from a zone to the other zones of the diagram: their range, as labels from the longest to the shortest, and a
+ * line for each zone. Null if there is no other zone.
  */
-export function zoneRoundTripTagOf(
-  scenario: ScenarioDoc,
-  layout: StageLayout,
-  band: ZoneBand,
-): { us: number; box: Rect } | null {
-  const { header, isCompact, isStacked } = layout;
-  const { zone, box } = band;
-  const { distances, clientAz } = scenario.cluster;
-  const rttUs = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
-  if (rttUs < CROSS_CITY_MIN_US || isCompact || isStacked) return null;
-  // The tag lies on the zone's upper edge, at the end of the column of names, since the cells can fill the zone's whole height. In a low
-  // zone it moves up, clear of the store's name.
-  const top = Math.min(box.y - TAG_PX.h / 2, layoutLabels(layout, band, false).zone.y - TAG_PX.h);
-  const tag = rect(header.x - 4 - TAG_PX.w, top, TAG_PX.w, TAG_PX.h);
-  return { us: rttUs, box: tag };
+export function zoneRoundTripsOf(scenario: ScenarioDoc, { bands }: StageLayout, { zone }: ZoneBand) {
+  const trips = bands.flatMap(({ zone: other }) =>
+    other.id === zone.id ? [] : { name: zoneName(other), us: roundTripUs(scenario, zone.id, other.id) },
+  );
+  if (trips.length === 0) return null;
+  const words = say.story.stage;
+  const all = trips.map(({ us }) => us);
+  const [least, most] = [formatRoundTrip(Math.min(...all)), formatRoundTrip(Math.max(...all))];
+  const range = least === most ? most : `${Number.parseFloat(least)}–${most}`;
+  return {
+    labels: [words.roundTrip(range), range, range.replace(' ', '')],
+    lines: trips.map(({ name, us }) => words.roundTripTo(name, formatRoundTrip(us))),
+  };
 }
 
 /** The least height of a store's row that leaves room above its cells for the tag of the zone's rule for leaders. */
@@ -48,6 +46,6 @@ export function leaderRuleTagOf(frame: Frame, { header }: StageLayout, { zone, b
   const rule = leaderRuleOf(frame, zone.id);
   if (rule === undefined) return null;
   const words = `${zoneName(zone)}: ${say.story.stage.leaderRule[rule]}`;
-  const tag = rect(header.x + 4, box.y - TAG_PX.h / 2, textWidth(words, { px: 11 }) + 14, TAG_PX.h);
+  const tag = rect(header.x + 4, box.y - TAG_HEIGHT_PX / 2, textWidth(words, { px: 11 }) + 14, TAG_HEIGHT_PX);
   return { words, box: box.h / lines.length >= RULE_TAG_ROW_PX ? tag : null };
 }

@@ -9,3 +9,8 @@ export function isLandingScreen({ scenario, screen, embed, lesson }: UiState): b
   const { isLandingStory = false } = storyFeaturesOf(scenario);
   return isLandingStory && screen.kind === 'run' && embed === null && lesson === null;
 }
+
+/** True if the page shows a run on its own, however it was opened, so that "Explain this screen" is offered. */
+export function canExplainScreen({ screen, embed, lesson, tradeOff }: UiState): boolean {
+  return screen.kind === 'run' && embed === null && lesson === null && tradeOff === null;
+}

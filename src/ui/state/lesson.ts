@@ -193,3 +193,9 @@ export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   if (needsView || isReplaced || ((hasActed || hasMoved) && !isUserActingInLesson(state)))
     exitLessonToFullView(store);
 }
+
+/** True in a lesson other than "Explain this screen". Such a lesson introduces one thing at a time, so the diagram leaves out its extras. */
+export function isCourseLessonOpen(state: Parameters<typeof lessonIfOpen>[0]): boolean {
+  const lesson = lessonIfOpen(state);
+  return lesson !== null && lesson.explainsScreen !== true;
+}

@@ -17,6 +17,7 @@ import { say } from '../strings/index.ts';
 import { ChartScrubber } from '../chart/chart-scrubber.tsx';
 import type { ChartTooltip } from '../chart/tooltip.ts';
 import { RANGE_BUTTON_PX } from '../stage/chart-layout.ts';
+import { LegendBelowChart } from '../stage/legends.tsx';
 import { rectStyle } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
@@ -213,7 +214,7 @@ function RangeControls({ layout, state: { range, zoom }, design, top }: StageRow
 
 /**
  * The area below the chart. It compares a design with its baseline, or else the run with and without the user's action, or else shows a
- * legend, by default of messages.
+ * legend.
  */
 function Below({
   experiment,
@@ -230,7 +231,7 @@ function Below({
   // refers.
   if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
     return <DesignComparisonTable state={state} />;
-  return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
+  return experiment === null ? (legend ?? <LegendBelowChart {...props} />) : <Comparison experiment={experiment} {...props} />;
 }
 
 function Comparison({ experiment, changefeed, state }: StageRowProps & { experiment: ExperimentState }) {
@@ -278,29 +279,5 @@ function Comparison({ experiment, changefeed, state }: StageRowProps & { experim
         )}
       </tbody>
     </table>
-  );
-}
-
-const ARROWHEAD_ICONS: Readonly<Record<'append' | 'ack' | 'vote' | 'heartbeat', ReactNode>> = {
-  append: <path d="M1 6h17m0-4 8 4-8 4z" fill="var(--water)" stroke="var(--water)" />,
-  ack: <path d="M1 6h17m0-4 8 4-8 4z" fill="var(--panel)" stroke="var(--water)" />,
-  vote: <path d="M1 6h14l5.5-4 5.5 4-5.5 4L15 6" fill="var(--accent)" stroke="var(--accent)" />,
-  heartbeat: <path d="M1 6h24m-5-4 5 4-5 4" fill="none" stroke="var(--ink-3)" />,
-};
-
-function Legend() {
-  const words = say.story.legend;
-  return (
-    <div className="stage-legend">
-      <small>{words.title}</small>
-      {(['append', 'ack', 'vote', 'heartbeat'] as const).map((kind) => (
-        <span key={kind}>
-          <svg viewBox="0 0 28 12" strokeWidth={1.5} aria-hidden="true">
-            {ARROWHEAD_ICONS[kind]}
-          </svg>
-          {words[kind]}
-        </span>
-      ))}
-    </div>
   );
 }

@@ -1,6 +1,6 @@
 import { textsDiffer } from '../../model/excerpt.ts';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
-import { formatTs, TS_ZERO, shortenTimestampsInText } from '../../model/ts.ts';
+import { physicalMs, formatTs, TS_ZERO, shortenTimestampsInText } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** Formats a whole number as `48,212`. It ignores the locale, so that every page and exported image looks the same. */
@@ -87,6 +87,11 @@ export function seconds(us: number): string {
 /** Formats a timestamp in the page's short form, with its physical and logical parts: `12,480 · 7`. The zero timestamp gives a dash. */
 export function shortTs(ts: Ts): string {
   return ts === TS_ZERO ? '–' : shortenTimestampsInText(formatTs(ts));
+}
+
+/** Formats the physical part of a timestamp: `12,480 ms`. */
+export function formatPhysicalTs(ts: Ts): string {
+  return `${formatCount(physicalMs(ts))} ms`;
 }
 
 /** Formats a clock offset with its sign: `+38 ms`. */

@@ -2,10 +2,10 @@ import { haveSameRoot, innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { logicalOf, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { changefeedDeliveryOf, regionsById } from '../base/lookup.ts';
-import { briefDuration, shortTs } from '../strings/format.ts';
+import { briefDuration, formatPhysicalTs, shortTs } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { isNonSentinelTs, pdNowMs, tsMs } from '../base/timestamps.ts';
@@ -15,7 +15,7 @@ import { columnGapFor } from '../stage/layout.ts';
 import { drawDot, withOpacity, horizontalLine, stroke, tracePath } from '../base/pen.ts';
 import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
-import { paintLineToRootCause, tideWithStripAbove } from './paint-cause-line.ts';
+import { paintLineToRootCause } from './paint-cause-line.ts';
 import { nameLevels } from './level-names.ts';
 import { lineToRootCause } from '../causes/root-cause-line.ts';
 import { waitsForTargetFault } from '../base/sink-trouble.ts';
@@ -23,8 +23,8 @@ import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
 
 const WAVELENGTH_PX = 46;
-/** The most lines that are drawn from a stuck timestamp to its cause. More would hide the cluster, and mostly end at the same cause. */
-export const CAUSE_LINES_MAX = 2;
+/** A narrower column has no room for its timestamp. */
+const TIMESTAMP_COLUMN_MIN_PX = 54;
 
 /** The resolved ts of one column of the key axis, drawn as a water level. `ageUs` is animated, so that the level rises instead of jumping. */
 export interface ResolvedTsColumn {
@@ -52,7 +52,7 @@ export function paintResolvedTsView(
   columns: readonly ResolvedTsColumn[],
   depthUs: number,
 ): number | null {
-  const { colours, state, now, changefeed, layout } = context;
+  const { colours, state, now, changefeed } = context;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const feedCheckpoint = checkpointOf(lagCurveOf(state.journal?.lags, changefeed));
   const checkpoint =
@@ -85,30 +85,18 @@ export function paintResolvedTsView(
   // long.
   const heldRegionIds = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   const causeLines = paintLines(context, box, stuckColumns, yOf, checkpointY);
-  for (const stuck of stuckColumns)
-    if (!stuck.column.regions.some((id) => heldRegionIds.includes(id)))
-      nameStuck(context, box, stuck, yOf(stuck.ageUs), causeLines);
-  const first = columns.find(({ ts }) => ts !== TS_ZERO);
-  nameTimestamps(
-    context,
-    box,
-    first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) },
-    checkpoint,
-  );
-  if (context.narrative.followed !== null && state.episode === null && !layout.isCompact)
-    context.labels.push({
-      kind: 'hint',
-      texts: [say.story.stage.sinks],
-      style: { colour: colours.ink2, size: 12.5 },
-      at: [{ x: box.x + 10, y: box.y - 10 }],
-      bounds: tideWithStripAbove(context, box),
-    });
+  const unheld = stuckColumns.filter(({ column }) => !column.regions.some((id) => heldRegionIds.includes(id)));
+  const rootOf = ({ column }: ResolvedTsColumn) =>
+    column.regions.map((id) => regions.get(id)?.cause?.says.join()).find((root) => root !== undefined);
+  for (const sameCause of Map.groupBy(unheld, rootOf).values()) nameStuck(context, box, sameCause, yOf, causeLines);
+  const levels = columns.flatMap(({ column, ts, ageUs }) => (ts === TS_ZERO ? [] : { ts, y: yOf(ageUs), column }));
+  nameTimestamps(context, box, levels, checkpoint);
   if (checkpointY !== null) paintWorstLag(context, box, yOf, checkpointY);
   return checkpointY;
 }
 
 /**
- * Paints lines to the root cause of the shown changefeed's lag. They start at each resolved ts that the cause holds back, or else at the
+ * Paints a line to the root cause of the shown changefeed's lag. It starts at the oldest resolved ts that the cause holds back, or else at the
  * checkpoint. Returns the lines' boxes.
  */
 function paintLines(
@@ -133,7 +121,7 @@ function paintLines(
   const startPoints = stuck
     .filter(({ column }) => column.regions.some(hasSameRootCause))
     .sort((a, b) => a.ts - b.ts)
-    .slice(0, CAUSE_LINES_MAX)
+    .slice(0, 1)
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
   if (startPoints.length === 0 && column !== undefined)
@@ -313,29 +301,39 @@ function paintHolders(
       );
 }
 
-/** Labels a stuck resolved ts with its age, above its level and beside the lines to its cause. */
+/** Labels the resolved ts that one cause holds back, once for all of them: above the oldest one, and beside the line to the cause. */
 function nameStuck(
-  { labels, colours, unit }: PaintContext,
+  { labels, colours, unit, frame }: PaintContext,
   box: Rect,
-  { column: { x, w, regions }, ageUs }: ResolvedTsColumn,
-  y: number,
+  stuck: readonly ResolvedTsColumn[],
+  yOf: (us: number) => number,
   causeLines: readonly Rect[],
 ): void {
+  const [oldest] = stuck.toSorted((a, b) => a.ts - b.ts);
+  if (oldest === undefined) return;
+  const { column, ageUs } = oldest;
+  const { x, w, regions } = column;
+  const words = say.story.stage;
+  const count = stuck.flatMap((each) => each.column.regions).filter((id) => regionsById(frame.regions).get(id)?.isLate).length;
+  const isShared = stuck.length > 1;
+  const y = yOf(ageUs) - 3 - 8 * Math.max(0.8, unit);
+  const xs = isShared ? stuck.map((each) => each.column.x + each.column.w / 2) : [x];
   labels.push({
     kind: 'wait',
     id: `stuck ${regions[0]}`,
-    texts: [say.story.stage.stuck(ageUs), briefDuration(ageUs)],
+    texts: [...(isShared ? [words.severalStuck(count, ageUs)] : []), words.stuck(ageUs), briefDuration(ageUs)],
     style: { colour: colours.accent, size: 14, weight: 600, align: 'center', halo: colours.paper },
-    at: [x + w / 2, x].map((each) => ({ x: each, y: y - 3 - 8 * Math.max(0.8, unit) })),
-    bounds: { ...box, x: x + 1, w: w - 2 },
+    at: [x + w / 2, ...xs].map((each) => ({ x: each, y })),
+    bounds: isShared ? box : { ...box, x: x + 1, w: w - 2 },
     avoids: causeLines,
   });
 }
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;
 
-/** Names the resolved ts and the checkpoint in the margin. Each timestamp stands under its line, or in a narrow diagram under its name. */
-function nameTimestamps(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
+/** Names the resolved ts and the checkpoint in the margin. Each Region's timestamp is under its line; a narrow diagram shows the first under its name. */
+function nameTimestamps(context: PaintContext, box: Rect, levels: readonly (NonNullable<Mark> & Pick<ResolvedTsColumn, 'column'>)[], checkpoint: Mark): void {
+  const resolved = levels[0] ?? null;
   const { colours, layout, frame, changefeed, unit } = context;
   const words = say.story.stage;
   const bottom = box.y + box.h;
@@ -357,17 +355,21 @@ function nameTimestamps(context: PaintContext, box: Rect, resolved: Mark, checkp
     { part: 'tide:resolved-ts', name: words.resolvedTs, colour: colours.s1, ...resolvedLevel },
     { part: 'tide:checkpoint', name: words.checkpoint, colour: colours.deep, ...checkpointLevel },
   ]);
-  for (const [id, mark, floor] of [
-    ['resolved ts', resolved, checkpointLevel.y],
-    ['checkpoint', checkpoint, bottom],
-  ] as const)
-    if (mark !== null && !layout.isCompact)
-      context.labels.push({
-        kind: 'timestamp',
-        id,
-        texts: [stampOf(mark)],
-        style: { colour: colours.ink, mono: true, size: 12.5, weight: 500 },
-        at: [{ x: box.x + 10, y: mark.y + Math.max(9, 12 * unit) }],
-        bounds: { ...box, h: floor - box.y },
-      });
+  if (layout.isCompact || context.staging.conceals?.includes('timestamps') === true) return;
+  const pushTimestamp = (id: string, { ts, y }: NonNullable<Mark>, bounds: Rect) =>
+    context.labels.push({
+      kind: 'timestamp',
+      id,
+      texts: [`${formatPhysicalTs(ts)} · ${logicalOf(ts)}`, formatPhysicalTs(ts)],
+      style: { colour: colours.ink, size: 12.5, weight: 500 },
+      at: [{ x: bounds.x + 6, y: y + Math.max(9, 12 * unit) }],
+      bounds,
+    });
+  for (const level of levels) {
+    const { x, w, isBin, regions } = level.column;
+    const bounds = { ...box, x: x + 2, w: w - 4, h: checkpointLevel.y - box.y };
+    if (!isBin && w > TIMESTAMP_COLUMN_MIN_PX) pushTimestamp(`resolved ts ${regions[0]}`, level, bounds);
+    else if (level === resolved) pushTimestamp('resolved ts', level, { ...bounds, w: box.w - 4 });
+  }
+  if (checkpoint !== null) pushTimestamp('checkpoint', checkpoint, { ...box, x: box.x + 2 });
 }

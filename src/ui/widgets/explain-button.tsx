@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { Button } from './controls.tsx';
 import { LessonPathLink } from './path-link.tsx';
 
-/** The first screen's yellow button, "Explain this screen". Once that lesson is finished, it offers the next unfinished one. */
+/** The yellow button, "Explain this screen". Once that lesson is finished, it offers the next unfinished one. */
 export function ExplainButton() {
   const page = usePage();
   const isReady = useUi(isRunReady);

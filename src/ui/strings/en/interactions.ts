@@ -52,6 +52,9 @@ export const arrow = {
   name: (label: string, from: string, to: string) => `${MESSAGE_NOUNS[label] ?? label} from ${from} to ${to}`,
   content: (label: string, message: RaftMessageContent) =>
     `“${CONTENTS[label]?.(message) ?? `I am in term ${message.term}.`}”`,
+  /** The message's real name and fields. An index of 0 means that the message does not use that field. */
+  fields: ({ type, term, index, commit }: RaftMessageContent) =>
+    `${type} · term ${term}${index > 0 ? `, index ${index}` : ''}${commit > 0 ? `, commit ${commit}` : ''}`,
   batch: (others: number) =>
     `This message is batched with ${others} more. Dropping or delaying it affects them all.`,
   doomed: 'This message will not arrive.',

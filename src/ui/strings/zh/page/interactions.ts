@@ -47,6 +47,8 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
 export const arrow: Strings['arrow'] = {
   name: (label, from, to) => `${from} 发给 ${to} 的${MESSAGE_NOUNS[label] ?? ` ${label}`}`,
   content: (label, message) => `“${CONTENTS[label]?.(message) ?? `我处于任期 ${message.term}。`}”`,
+  fields: ({ type, term, index, commit }) =>
+    `${type} · term ${term}${index > 0 ? `，index ${index}` : ''}${commit > 0 ? `，commit ${commit}` : ''}`,
   batch: (others) => `同一批还有 ${others} 条消息，会一起被丢弃或延迟。`,
   doomed: '这条消息不会送达。',
   waits: '这条消息在等待；若链路在连接超时前恢复，它仍会送达。',
