@@ -7,7 +7,7 @@ import { act, endVisit, expect, frameOf, momentOf, open, openAt, pause, test, up
 /** The page must say what is wrong, show the default story, and go on. */
 async function expectBanner(page: Page, words: RegExp): Promise<void> {
   await expect(page.getByRole('alert')).toContainText(words);
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('A store dies');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('A healthy cluster');
   const from = (await frameOf(page)).traceLength;
   await expect.poll(async () => (await frameOf(page)).traceLength).toBeGreaterThan(from);
   await page.getByRole('alert').getByRole('button', { name: 'Close' }).click();

@@ -37,7 +37,7 @@ test('with the dock open a cell has its term, commit index and timer, and a card
   await openAt(page, 'first-light', '3s');
   const leader = thing(page, leaderName(2));
   const follower = thing(page, /^Region 2, store \d, follower/);
-  await expect(leader).toHaveText('leader');
+  await expect(leader).toHaveText(/^leader term \d+$/);
   await page.getByRole('button', { name: 'Tools', exact: true }).click();
   const peer = (await frameOf(page)).peers.find(({ region, role }) => region === 2 && role === 'leader');
   await expect(leader).toContainText(`t${peer?.term} #${peer?.commit}`);

@@ -18,7 +18,7 @@ const commandsOf = (page: Page) => page.evaluate(() => window.raftide.commands()
 test('the first screen names TiKV, and offers its lesson and the designs among few controls', async ({
   page,
 }) => {
-  await openAt(page, 'a-store-dies', '2.1s');
+  await openAt(page, 'healthy-cluster', '3s');
   await expect(page.locator('.dock-destinations > button')).toHaveText([
     'Five designs',
     'Real bugs',

@@ -19,8 +19,8 @@ test(
 );
 
 for (const [locale, sentence] of [
-  ['en-GB', 'This is a simulated TiKV cluster, running normally. Click a button below to see how it reacts.'],
-  ['zh-CN', '这是一个正常运行的 TiKV 模拟集群。点击下方的按钮，看看它如何应对。'],
+  ['en-GB', 'This is a simulated TiKV cluster. Click a button below to see how it reacts.'],
+  ['zh-CN', '这是一个模拟的 TiKV 集群。点击下方的按钮，看看它如何应对。'],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale });

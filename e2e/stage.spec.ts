@@ -12,7 +12,7 @@ for (const [name, width, height, letters] of partOf([
     `in a talk at ${name} the last row reads along, and arrows go from sentence to sentence @full`,
     async ({ page }) => {
       await page.setViewportSize({ width, height });
-      await open(page, '');
+      await open(page, '#/a-store-dies');
       await pause(page);
       await seek(page, '4.4s');
       await page.keyboard.press('f');
@@ -37,7 +37,7 @@ for (const [name, width, height, letters] of partOf([
   );
 
 freshTest('a vote plays in slow motion, and then time goes on as before @full', async ({ page }) => {
-  await open(page, '');
+  await open(page, '#/a-store-dies');
   await pause(page);
   await seek(page, '4.65s');
   const speed = page.getByRole('combobox', { name: 'Speed' }).locator(':checked');

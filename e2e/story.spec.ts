@@ -6,7 +6,7 @@ const caption = (page: Page) => page.locator('[data-caption]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
 async function openFirst(page: Page, at: string): Promise<void> {
-  await open(page, '#/');
+  await open(page, '#/a-store-dies');
   await pause(page);
   await seek(page, at);
 }
@@ -19,18 +19,18 @@ async function clickAndSeek(page: Page, verb: RegExp, at: string): Promise<void>
   await seek(page, at);
 }
 
-freshTest('a first visit sees a store die, and what that cost', { tag: '@quick' }, async ({ page }) => {
-  await open(page, '');
+freshTest('A store dies shows the crash, and what it cost', { tag: '@quick' }, async ({ page }) => {
+  await open(page, '#/a-store-dies');
   await pause(page);
   await seek(page, '3.01s');
   await expect(caption(page)).toHaveText('Follow one write to the downstream cluster.');
   await expect(page.getByText(/^put “ok…” at ts 2\s564 · \d+$/)).toBeVisible();
-  await expect(page.locator('.stage-clock')).toHaveText([/^2,\d{3} · \d+$/, /·/, /·/]);
+  await expect(page.locator('.stage-clock')).toHaveText([/^2,\d{3} ms, logical \d+$/, /logical/, /logical/]);
   await expect(page.locator('[data-messages]')).not.toHaveAttribute('data-messages', '0');
   await seek(page, '4.6s');
   await expect(caption(page)).toContainText('Store 3 has crashed. Regions 3 and 6 have no leader');
   await expect(button(page, /^Region \d, store 1, no leader$/)).toHaveCount(2);
-  await expect(page.getByText(/^\d writes? waiting$/)).toHaveCount(2);
+  await expect(page.getByText(/^\d writes? waiting$/)).toHaveCount(1);
   await seek(page, '6.5s');
   await expect(page.locator('.stage-pill')).toHaveCount(0);
   await expect(caption(page)).toContainText('Six writes stalled, the slowest for 1.3 s.');

@@ -16,7 +16,7 @@ test('a click on a Region offers its actions, and the key of a split is drawn', 
   const commands = page.getByRole('list', { name: 'Commands' }).getByRole('listitem');
   await expect(commands.first()).toContainText('hat');
   await seek(page, '2.3s');
-  await expect(page.locator('.stage-boundary')).toContainText(['e', 'hat', 'i']);
+  await expect(page.locator('.stage-boundary')).toContainText(['hat']);
 
   await thing(page, /^Region 5, keys/).click();
   await bar.getByRole('button', { name: 'Transfer leader' }).click();

@@ -34,8 +34,8 @@ async function keep(page: Page, name: string, part: Pick<Locator, 'screenshot'> 
 test("the README's animation", async ({ page }) => {
   test.setTimeout(1_200_000);
   // About as wide as a README is shown. Above the story's own rate there is no slow motion, which would take a minute.
-  const demo = await start(page, 'first-light', {
-    at: '4s',
+  const demo = await start(page, 'healthy-cluster', {
+    at: '5s',
     size: { width: 1000, height: 640 },
     rate: 1.5,
     pace: 0.7,
@@ -74,7 +74,7 @@ const PARTS = [
 ];
 
 test('the first screen, with its parts numbered', async ({ page }) => {
-  await start(page, 'first-light', { at: '3s' });
+  await start(page, 'healthy-cluster', { at: '4.32s' });
   for (const [i, part] of PARTS.entries())
     await page
       .locator(part)
@@ -90,7 +90,7 @@ test('the first screen, with its parts numbered', async ({ page }) => {
 });
 
 test('the clicks of the tutorial', async ({ page }) => {
-  const demo = await start(page, 'first-light', { at: '3s', rate: 2 });
+  const demo = await start(page, 'healthy-cluster', { at: '4.32s', rate: 2 });
   await demo.split();
   await keep(page, 'split');
   await page.getByRole('button', { name: 'Messages', exact: true }).click();

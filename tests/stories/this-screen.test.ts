@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import type { TraceEvent } from '../../src/model/trace.ts';
+import { physicalMs } from '../../src/model/ts.ts';
 import { SCREEN_TOUR_LESSON } from '../../src/scenario/library/lessons/this-screen.ts';
 import { LESSONS_ZH } from '../../src/ui/strings/zh/lessons/index.ts';
 
@@ -31,6 +32,8 @@ test('the sentences of Explain this screen are true of its trace', () => {
     leader: 1,
     stores: [1, 2, 3],
   });
+  const { lifted, clockTs } = must(playTo('hlc').frame.stores[0], 'store 1');
+  expect(physicalMs(must(lifted, 'a jump').to)).toBe(physicalMs(clockTs));
   const calm = playTo('captures');
 
   const split = playTo('split');

@@ -148,7 +148,7 @@ function termBeside({ peer, layout, state }: CellProps, words: string, w: number
   const { leader, newLeader, term } = say.story.stage;
   if ((words !== leader && words !== newLeader) || isCourseLessonOpen(state)) return null;
   const text = term(peer.term);
-  return widthOf(`${words} `, layout.unit) + textWidth(text, labelFont(12.5, layout.unit)) + 6 <= w ? text : null;
+  return widthOf(`${words} `, layout.unit) + textWidth(text, labelFont(12, layout.unit)) + 6 <= w ? text : null;
 }
 
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {
@@ -158,15 +158,15 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
   const isPlainFollower = words === say.story.stage.follower;
   if (props.hasDetail && threadX === null && w >= DETAIL_MIN_WIDTH_PX)
     return <Detail peer={peer} words={isPlainFollower ? '' : words} room={textRoomPx} unit={layout.unit} />;
-  const term = threadX === null ? termBeside(props, words, w) : null;
+  const isLabelFitting = textRoomPx > widthOf(words, layout.unit) + 4;
+  const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - textRoomPx - 4)) / 2;
+  const term = termBeside(props, words, textRoomPx);
   if (term !== null)
     return (
-      <span>
+      <span style={{ left: shift }}>
         {words} <small className="stage-term">{term}</small>
       </span>
     );
-  const isLabelFitting = textRoomPx > widthOf(words, layout.unit) + 4;
-  const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - textRoomPx - 4)) / 2;
   // Omit the label "follower" beside a Raft log or locks, which push it to where arrows or lines would cross it.
   const namesFollower = props.isFirst && props.state.openLog === null && !layout.hasLocks;
   return (

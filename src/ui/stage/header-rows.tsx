@@ -23,6 +23,9 @@ import { cellExtentOf } from './key-axis.ts';
 import { usePage } from '../state/context.ts';
 import { shortKey } from '../base/short-text.ts';
 
+/** With more Regions than this, their headers are only numbers, so their row needs the label "Regions". */
+const NAMED_REGIONS_MAX = 7;
+
 /** PD's members, the client with its writes, and the names of the Regions. */
 export function StageHeaderRows(props: StageRowProps) {
   const { header } = props.layout;
@@ -92,8 +95,11 @@ function AxisName({ layout, frame, axis, state }: StageRowProps) {
       </button>
     );
   const hasSwitch = state.embed === null && !isCourseLessonOpen(state) && clockSwitchBox(layout) !== null;
-  if (layout.isCompact || hasSwitch) return <b>{words.regions}</b>;
-  return <small className="truncate">{words.keys(upstreamRegions(frame.regions).length)}</small>;
+  const count = upstreamRegions(frame.regions).length;
+  if (layout.isCompact) return <b>{words.regions}</b>;
+  // The switch between the clocks' designs takes most of this label's row.
+  if (hasSwitch) return count > NAMED_REGIONS_MAX ? <b>{words.regions}</b> : <small>{say.story.clocks.label}</small>;
+  return <small className="truncate">{words.keys(count)}</small>;
 }
 
 /** Returns the headers of the Regions that have their own column. If their numbers would overlap, only the most important are shown. */
@@ -119,8 +125,8 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state 
     const x = column.x + column.w / 2;
     const range = say.story.stage.range(region.startWords, region.endWords);
     const withRangeW =
-      textWidth(`Region ${id} `, labelFont(15, layout.unit, 600, 12)) + textWidth(range, labelFont(13.5, layout.unit));
-    const hasRange = !isNew && withRangeW + keysW + 10 <= cellExtentOf(column).w;
+      textWidth(`Region ${id} `, labelFont(15, layout.unit, 600, 12)) + textWidth(range, labelFont(12, layout.unit));
+    const hasRange = !isNew && withRangeW + keysW + 4 <= cellExtentOf(column).w;
     return {
       range: hasRange ? range : null,
       column,

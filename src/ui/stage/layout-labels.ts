@@ -40,7 +40,7 @@ export function layoutLabels(
   const lineH = Math.max(14, 20 * unit);
   const font = labelFont(15, unit, 600, 12);
   const nameW = Math.max(...layout.bands.map(({ zone }) => textWidth(zoneLabelOf(layout, zone), font)));
-  const wantedW = isCompact ? nameW + 5 : Math.max(nameW + 8, ROUND_TRIP_PX * Math.max(1, 1.1 * unit));
+  const wantedW = isCompact ? nameW + 2 : Math.max(nameW + 8, ROUND_TRIP_PX * Math.max(1, 1.1 * unit));
   const [onPhone, otherwise] = isCrowded ? [0.6, 0.36] : [0.75, 0.6];
   const zoneW = Math.min((header.x - left) * (isCompact ? onPhone : otherwise), wantedW);
   const h = band.box.h - band.readersH;
@@ -66,7 +66,7 @@ export function layoutLabels(
     const card = rect(cardX, y + (rowH - cardH) / 2, cardW, cardH);
     if (!wantsClock || !hasTwoLines)
       return { card, name: rect(x, y + (rowH - lineH) / 2, textW, lineH), clock: null, clockKind: null };
-    const w = Math.min(textW, Math.max(isCompact ? 39 : 44, 54 * unit));
+    const w = Math.min(textW, isCompact ? 40 : Math.max(44, 54 * unit));
     return {
       card,
       name: rect(x, zone.y, w, lineH),

@@ -617,7 +617,7 @@ export function pdMemberBoxes(
 ): (ProcessRow & { readonly box: Rect })[] {
   if (pd === null) return [];
   const members = processes.filter(({ kind, cluster }) => kind === 'pd' && cluster === 'upstream');
-  const w = Math.min(pd.w / members.length, Math.max(96, 124 * unit));
+  const w = Math.min(pd.w / members.length, Math.max(92, 102 * unit));
   return members.map((member, i) => ({ ...member, box: { ...pd, x: pd.x + i * w, w } }));
 }
 

@@ -22,7 +22,7 @@ const ARROWHEAD_ICONS: Readonly<Record<(typeof MESSAGE_KINDS)[number], ReactNode
 /** The width of an icon with the gaps around it in a one-line legend, in em. `stage.css` has the parts. */
 const ICON_EM = { arrow: 2.9, dot: 1.9 };
 
-const legendFont = (unit: number) => labelFont(12.5, unit);
+const legendFont = (unit: number) => labelFont(12, unit);
 
 function MessageKinds() {
   return MESSAGE_KINDS.map((kind) => (

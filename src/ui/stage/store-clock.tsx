@@ -13,9 +13,9 @@ import type { StageRowProps } from './stage-button.tsx';
 import { tooltipProps } from './stage-tooltip.tsx';
 
 /** The most batches of cached timestamps that are drawn. */
-const BATCHES_MAX = 4;
+const BATCHES_MAX = 3;
 /** The width of the drawn batches with the gap after them, in em. `stage.css` draws them. */
-const BATCHES_EM = 2;
+const BATCHES_EM = 1.55;
 
 type ClockProps = StageRowProps & { readonly row: StoreRow; readonly box: Rect };
 

@@ -1,6 +1,6 @@
 import { US_PER_MS } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../document/document.ts';
-import { aStoreDiesStory } from '../a-store-dies.ts';
+import { healthyClusterStory } from '../healthy-cluster.ts';
 import type { PaneOptions } from '../staging.ts';
 import { triggerAtSeconds, captionOfStop, type LessonStop } from './step.ts';
 
@@ -10,57 +10,50 @@ const DOWNSTREAM_PANE_OPTIONS: PaneOptions = { hides: ['cluster', 'chart'] };
 const stops: readonly LessonStop[] = [
   {
     id: 'zones',
-    on: triggerAtSeconds(2),
-    caption:
-      'TiKV is a key-value database. **Each row** is one of its servers, called a store, in an availability zone of its own.',
+    on: triggerAtSeconds(2.7),
+    caption: 'TiKV is a key-value database. **Each row** is an availability zone (AZ) that contains one TiKV server, called a store.',
     points: 'stage:zones',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'region',
-    on: triggerAtSeconds(2.2),
-    caption:
-      'The keys are cut into ranges. Each column is one range, called **a Region**. Every store here holds a replica of it.',
+    on: triggerAtSeconds(2.8),
+    caption: 'Keys are divided into ranges. Each column is one range, called **a Region**. Every store here has a replica of it.',
     points: 'region:4',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'raft',
-    on: triggerAtSeconds(2.4),
-    caption:
-      'One replica, **the leader**, takes the writes. The arrows are Raft messages: a write is safe once two replicas have it.',
+    on: triggerAtSeconds(2.9),
+    caption: 'One replica, **the leader**, accepts writes. The arrows are Raft messages: a write commits once two replicas have it.',
     points: 'peer:4@1',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'hlc',
-    on: triggerAtSeconds(2.6),
-    caption:
-      '**Its store** timestamps each write with milliseconds from PD, the time service, and its own counter: a hybrid logical clock, or HLC.',
+    on: triggerAtSeconds(3.32),
+    caption: '**Its store** timestamps writes with a hybrid logical clock (HLC). The ↑ shows that a message has just moved it ahead.',
     points: 'store:1',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'cached',
-    on: triggerAtSeconds(2.7),
-    caption:
-      'The HLC was the prototype’s clock. TiKV shipped another design: each store caches timestamps from **PD**.',
+    on: triggerAtSeconds(3.35),
+    caption: 'HLCs were the original design. TiKV shipped the TSO cache instead: each store caches timestamps from **PD**.',
     points: 'process:pd-1',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'watermark',
-    on: triggerAtSeconds(2.9),
-    caption:
-      '**The resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
+    on: triggerAtSeconds(3.4),
+    caption: 'Each Region’s **resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
     points: 'tide:resolved-ts',
     panes: DOWNSTREAM_PANE_OPTIONS,
   },
   {
     id: 'captures',
-    on: triggerAtSeconds(3.4),
-    caption:
-      '**A capture** copies the writes of its keys to a second cluster, downstream. Below the checkpoint, all have arrived.',
+    on: triggerAtSeconds(3.45),
+    caption: '**A capture** replicates key ranges to a downstream cluster. Every write below the checkpoint has arrived there.',
     points: 'process:capture-b',
     button: 'Split Region 4',
     panes: DOWNSTREAM_PANE_OPTIONS,
@@ -68,35 +61,30 @@ const stops: readonly LessonStop[] = [
   {
     id: 'split',
     on: triggerAtSeconds(4.5),
-    caption: '**The chart** shows what that cost: a test write, sent during the split, had to try again.',
+    caption: '**The chart** shows the cost: a test write that was sent during the split had to retry.',
     points: 'stage:chart',
     button: 'Kill capture B',
   },
   {
     id: 'kill',
     on: triggerAtSeconds(6.3),
-    caption:
-      'Writes are as fast as before. But nobody copies capture B’s keys, so **the second cluster** falls behind.',
+    caption: 'Writes are as fast as before, but capture B’s ranges are not being replicated, so **the downstream cluster** falls behind.',
     points: 'changefeed:cf-1',
     panes: { hides: ['cluster'] },
   },
   {
     id: 'yours',
     on: triggerAtSeconds(8.5),
-    caption:
-      '**Capture A** has taken over, and no write was lost. Capture B has been restarted. Now the cluster is yours.',
+    caption: '**Capture A** has taken over, and no writes were lost. Capture B has been restarted. Now it’s your turn.',
     points: 'process:capture-a',
     button: 'Try it yourself',
   },
 ];
 
-const { config } = aStoreDiesStory;
-
 const run: ScenarioDoc = {
-  ...aStoreDiesStory,
+  ...healthyClusterStory,
   title: 'This screen, explained',
   shows: 'What each part of the first screen is, and what two of its buttons do.',
-  config: { ...config, causalTs: { ...config.causalTs, generation: 'hlc' } },
   commands: [
     { at: 3_500 * US_PER_MS, do: 'splitRegion', region: 4 },
     { at: 3_502 * US_PER_MS, do: 'put', key: 'ma', value: 'test-of-region-4' },

@@ -174,6 +174,7 @@ export const stageStringsEn = {
   },
   clocks: {
     title: 'Timestamps',
+    label: 'Clocks',
     names: { 'batch-tso': 'Timestamps from PD', hlc: 'HLC: hybrid logical clocks' },
     short: { 'batch-tso': 'TSO cache', hlc: 'HLC' },
     reading: (physical: string, logical: number) => `${physical}, logical ${logical}`,

@@ -170,6 +170,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
   },
   clocks: {
     title: '时间戳',
+    label: '时钟',
     names: { 'batch-tso': '由 PD 分配时间戳', hlc: 'HLC：混合逻辑时钟' },
     short: { 'batch-tso': 'TSO 缓存', hlc: 'HLC' },
     reading: (physical, logical) => `${physical}，逻辑 ${logical}`,
