@@ -26,7 +26,8 @@ for (const [language, words] of [
       for (const size of SIZES) {
         await page.setViewportSize(size);
         await seek(page, '3.32s');
-        for (const word of words) await expect(diagram(page).getByText(word).first()).toBeInViewport({ ratio: 1 });
+        for (const word of words)
+          await expect(diagram(page).getByText(word).first()).toBeInViewport({ ratio: 1 });
         await expectWholeLabels(page, `${size.width}`);
         await page.locator('[data-verb=split]').click();
         await expect(page.locator('.story-watch')).toHaveCount(0);

@@ -74,7 +74,9 @@ test('a lost majority names both failures, in the sentence, the bar and the wate
     '3.75s kill process=store-3',
   ]);
   const [frame, both] = [core.frame(), 'store 2 is isolated in zone 2, and store 3 is down'];
-  expect(stripMarkup(describeCurrentWait(frame) ?? '')).toBe(`Writes are unavailable. Every Region has lost quorum: ${both}.`);
+  expect(stripMarkup(describeCurrentWait(frame) ?? '')).toBe(
+    `Writes are unavailable. Every Region has lost quorum: ${both}.`,
+  );
   expect(describeCause(must(deliveryStateById(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(
     both,
   );

@@ -30,9 +30,15 @@ const RULES: readonly (readonly [RegExp, Rule])[] = [
   [/^(?:it becomes leader|election in the new Region|Region \d+ elects store (\d+))$/, becomes('leader')],
   [/^writes resume$/, is('client.acked', 'txn.committed', 'txn.aborted')],
   [/^it (accepts writes|flushes its TSO cache)$/, is('ts.synced', 'ts.led')],
-  [/^its HLC jumps past the Region’s max ts$/, (event) => event.kind === 'ts.led' && event.clock === event.maxTs + 1],
+  [
+    /^its HLC jumps past the Region’s max ts$/,
+    (event) => event.kind === 'ts.led' && event.clock === event.maxTs + 1,
+  ],
   [/^its HLC is past the Region’s max ts$/, (event) => event.kind === 'ts.led' && event.clock > event.maxTs],
-  [/^its HLC stays below the Region’s max ts$/, (event) => event.kind === 'ts.led' && event.clock <= event.maxTs],
+  [
+    /^its HLC stays below the Region’s max ts$/,
+    (event) => event.kind === 'ts.led' && event.clock <= event.maxTs,
+  ],
   [/^committed in Raft$/, is('raft.committed', 'client.acked')],
   [/^MsgTimeoutNow$/, is('raft.transfer-started')],
   [/^proposed$/, is('region.split-proposed')],

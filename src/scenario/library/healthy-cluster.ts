@@ -28,7 +28,8 @@ export const healthyClusterStory = defineStory({
     {
       id: 'clocks',
       on: { at: 2 * US_PER_S },
-      caption: 'Each store has a hybrid logical clock, which jumps ahead when a message carries a later timestamp.',
+      caption:
+        'Each store has a hybrid logical clock, which jumps ahead when a message carries a later timestamp.',
     },
     {
       id: 'watermarks',

@@ -104,7 +104,9 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
         const isSlowest = how === 'copies' && span.span === slowestSpan;
         const labelChoices = [
-          ...(isSlowest && !layout.isCompact ? [words.slowestSpan(range), words.slowestSpanBrief(range)] : []),
+          ...(isSlowest && !layout.isCompact
+            ? [words.slowestSpan(range), words.slowestSpanBrief(range)]
+            : []),
           owner && layout.isCompact && how === 'copies' && i === 0 ? words.owner : words.span[how](range),
           range,
         ];

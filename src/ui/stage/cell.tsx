@@ -148,7 +148,9 @@ function termBeside({ peer, layout, state }: CellProps, words: string, w: number
   const { leader, newLeader, term } = say.story.stage;
   if ((words !== leader && words !== newLeader) || isCourseLessonOpen(state)) return null;
   const text = term(peer.term);
-  return widthOf(`${words} `, layout.unit) + textWidth(text, labelFont(12, layout.unit)) + 6 <= w ? text : null;
+  return widthOf(`${words} `, layout.unit) + textWidth(text, labelFont(12, layout.unit)) + 6 <= w
+    ? text
+    : null;
 }
 
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {

@@ -98,7 +98,8 @@ function AxisName({ layout, frame, axis, state }: StageRowProps) {
   const count = upstreamRegions(frame.regions).length;
   if (layout.isCompact) return <b>{words.regions}</b>;
   // The switch between the clocks' designs takes most of this label's row.
-  if (hasSwitch) return count > NAMED_REGIONS_MAX ? <b>{words.regions}</b> : <small>{say.story.clocks.label}</small>;
+  if (hasSwitch)
+    return count > NAMED_REGIONS_MAX ? <b>{words.regions}</b> : <small>{say.story.clocks.label}</small>;
   return <small className="truncate">{words.keys(count)}</small>;
 }
 
@@ -125,7 +126,8 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, state 
     const x = column.x + column.w / 2;
     const range = say.story.stage.range(region.startWords, region.endWords);
     const withRangeW =
-      textWidth(`Region ${id} `, labelFont(15, layout.unit, 600, 12)) + textWidth(range, labelFont(12, layout.unit));
+      textWidth(`Region ${id} `, labelFont(15, layout.unit, 600, 12)) +
+      textWidth(range, labelFont(12, layout.unit));
     const hasRange = !isNew && withRangeW + keysW + 4 <= cellExtentOf(column).w;
     return {
       range: hasRange ? range : null,
@@ -233,7 +235,8 @@ function Boundary({
   const { header, unit, isCompact } = layout;
   const columnW = Math.min(before.w, after.w);
   const start = decodeRawKey(after.startKey);
-  if (typedKey === undefined && (head.isStartKeyInRange || isCompact || columnW <= 48 || start.length > 2)) return null;
+  if (typedKey === undefined && (head.isStartKeyInRange || isCompact || columnW <= 48 || start.length > 2))
+    return null;
   const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
   // Hide a truncated boundary key while transactions are drawn: it fills the space between two Region numbers, so its background would
   // hide their lines.
@@ -296,13 +299,17 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
       ({ regions }) => regions.length === 0 || column?.regions.some((id) => regions.includes(id)),
     );
     const centre = column === undefined ? x : column.x + column.w / 2;
-    return { x: clamp(centre, client.x + waitingW / 2, client.x + client.w - waitingW / 2), cause: wait?.cause };
+    return {
+      x: clamp(centre, client.x + waitingW / 2, client.x + client.w - waitingW / 2),
+      cause: wait?.cause,
+    };
   });
   // Writes share a pill if they are close together, or if they are neighbors that wait for the same cause.
   for (const { x, cause } of waitingWrites.sort((a, b) => a.x - b.x)) {
     const last = groups.at(-1);
     const hasSameCause = last?.cause !== undefined && cause !== undefined && haveSameRoot(last.cause, cause);
-    if (last === undefined || (x - last.to >= waitingW && !hasSameCause)) groups.push({ from: x, to: x, count: 1, cause });
+    if (last === undefined || (x - last.to >= waitingW && !hasSameCause))
+      groups.push({ from: x, to: x, count: 1, cause });
     else Object.assign(last, { count: last.count + 1, to: hasSameCause ? x : last.to });
   }
   const { followed } = narrative;

@@ -39,11 +39,13 @@ function MessageKinds() {
 function inlineMessageLegendOf(props: StageRowProps): { box: Rect; title: string } | null {
   const { layout, frame } = props;
   const last = pdMemberBoxes(layout, frame).at(-1)?.box;
-  if (last === undefined || layout.pd === null || !layout.hasPresent || isCourseLessonOpen(props.state)) return null;
+  if (last === undefined || layout.pd === null || !layout.hasPresent || isCourseLessonOpen(props.state))
+    return null;
   const words = say.story.legend;
   const font = legendFont(layout.unit);
   const box = { ...last, x: last.x + last.w, w: layout.pd.x + layout.pd.w - last.x - last.w };
-  const kindsW = textWidth(MESSAGE_KINDS.map((kind) => words[kind]).join(''), font) + 4 * ICON_EM.arrow * font.px;
+  const kindsW =
+    textWidth(MESSAGE_KINDS.map((kind) => words[kind]).join(''), font) + 4 * ICON_EM.arrow * font.px;
   const title = [words.title, words.brief].find((each) => textWidth(each, font) + kindsW + 8 <= box.w);
   return title === undefined ? null : { box, title };
 }
@@ -68,10 +70,22 @@ function WatermarkLegend({ taken, ...props }: StageRowProps & { taken: readonly 
   const { layout, frame } = props;
   const { tide, header, unit } = layout;
   const strip = freeStripBelowZones(layout);
-  if (tide === null || layout.showsReads || layout.hasLocks || strip.h < 14 || isCourseLessonOpen(props.state)) return null;
+  if (
+    tide === null ||
+    layout.showsReads ||
+    layout.hasLocks ||
+    strip.h < 14 ||
+    isCourseLessonOpen(props.state)
+  )
+    return null;
   const { watermarks, watermarkKey: words } = say.story.stage;
   const font = legendFont(unit);
-  const title = rect(0, tide.y - Math.min(strip.h, 2 * font.px) - 1, header.x, Math.min(strip.h, 2 * font.px));
+  const title = rect(
+    0,
+    tide.y - Math.min(strip.h, 2 * font.px) - 1,
+    header.x,
+    Math.min(strip.h, 2 * font.px),
+  );
   const dotsW = textWidth(words.unresolved + words.resolved, font) + 2 * ICON_EM.dot * font.px;
   const fullW = dotsW + textWidth(words.order, font) + font.px;
   const room = strip.x + strip.w - header.x;
@@ -123,7 +137,8 @@ export function LegendBelowChart(props: StageRowProps) {
   const font = legendFont(layout.unit);
   const room = (layout.belowChart?.w ?? 0) - 4.6 * font.px;
   // Shorten a meaning to its first clause rather than wrap it.
-  const fitted = (meaning: string) => (textWidth(meaning, font) <= room ? meaning : meaning.split(/[;,；，]/)[0]);
+  const fitted = (meaning: string) =>
+    textWidth(meaning, font) <= room ? meaning : meaning.split(/[;,；，]/)[0];
   return (
     <dl className="stage-key">
       {entries.map(([term, meaning]) => (

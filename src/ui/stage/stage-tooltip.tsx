@@ -51,7 +51,8 @@ export function StageTooltip({ scene, painter, frame, axis, layout, state }: Pro
       const region = axis.columns.findLast(({ x }) => x <= point.x)?.regions[0];
       return region === undefined ? undefined : { is: 'resolved-ts', region };
     }
-    const message = target.closest('.stage-band, .stage-arrow') && nearestMessage(painter.messages, point, reachPx);
+    const message =
+      target.closest('.stage-band, .stage-arrow') && nearestMessage(painter.messages, point, reachPx);
     return message ? { is: 'message', message } : undefined;
   };
   const show = ({ target, clientX, clientY, pointerType }: PointerEvent) => {
@@ -111,7 +112,9 @@ function useMessageContent(message: RaftMessageRow | null): RaftMessageContent |
   const [fetched, setFetched] = useState<{ key: string; content: RaftMessageContent | null } | null>(null);
   useEffect(() => {
     if (seq === undefined || region === undefined || label === undefined) return;
-    void page.engine.raftMessage({ seq, region, label }).then((content) => setFetched({ key, content }), page.crashed);
+    void page.engine
+      .raftMessage({ seq, region, label })
+      .then((content) => setFetched({ key, content }), page.crashed);
   }, [page, key, seq, region, label]);
   return fetched?.key === key ? fetched.content : null;
 }

@@ -67,7 +67,8 @@ function HybridClockLabel({ row, box, frame, layout, narrative, isMarked }: Cloc
   const fits = (text: string) => textWidth(text, labelFont(12, layout.unit, 600)) <= box.w + 2;
   if (!fits(words.short.hlc)) return null;
   const { transfer } = narrative.highlights;
-  const region = isMarked && transfer?.to === row.id ? regionsById(frame.regions).get(transfer.region) : undefined;
+  const region =
+    isMarked && transfer?.to === row.id ? regionsById(frame.regions).get(transfer.region) : undefined;
   if (region?.leader === row.id && row.clockTs > region.maxTs && fits(words.pastMaxTs))
     return <b data-lit="">{words.pastMaxTs}</b>;
   const { lifted, clockTs } = row;
@@ -128,7 +129,8 @@ function StoppedState({ row, box, frame, layout, state }: ClockProps) {
   const health = isDown ? words.health.down : words.health.paused;
   const isGone = row.diskLost || row.service === 'Tombstone' || frame.recovery !== null;
   // A store that is permanently lost, or is drawn in a lesson, gets no restart button.
-  if (isGone || lessonIfOpen(state) !== null) return <StateLabel box={box} text={isGone ? words.gone : health} />;
+  if (isGone || lessonIfOpen(state) !== null)
+    return <StateLabel box={box} text={isGone ? words.gone : health} />;
   const verb = isDown ? words.restart : words.resume;
   const font = labelFont(12.5, layout.unit, 600);
   return (

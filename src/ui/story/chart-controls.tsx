@@ -231,7 +231,11 @@ function Below({
   // refers.
   if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
     return <DesignComparisonTable state={state} />;
-  return experiment === null ? (legend ?? <LegendBelowChart {...props} />) : <Comparison experiment={experiment} {...props} />;
+  return experiment === null ? (
+    (legend ?? <LegendBelowChart {...props} />)
+  ) : (
+    <Comparison experiment={experiment} {...props} />
+  );
 }
 
 function Comparison({ experiment, changefeed, state }: StageRowProps & { experiment: ExperimentState }) {

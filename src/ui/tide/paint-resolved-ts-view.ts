@@ -85,11 +85,16 @@ export function paintResolvedTsView(
   // long.
   const heldRegionIds = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   const causeLines = paintLines(context, box, stuckColumns, yOf, checkpointY);
-  const unheld = stuckColumns.filter(({ column }) => !column.regions.some((id) => heldRegionIds.includes(id)));
+  const unheld = stuckColumns.filter(
+    ({ column }) => !column.regions.some((id) => heldRegionIds.includes(id)),
+  );
   const rootOf = ({ column }: ResolvedTsColumn) =>
     column.regions.map((id) => regions.get(id)?.cause?.says.join()).find((root) => root !== undefined);
-  for (const sameCause of Map.groupBy(unheld, rootOf).values()) nameStuck(context, box, sameCause, yOf, causeLines);
-  const levels = columns.flatMap(({ column, ts, ageUs }) => (ts === TS_ZERO ? [] : { ts, y: yOf(ageUs), column }));
+  for (const sameCause of Map.groupBy(unheld, rootOf).values())
+    nameStuck(context, box, sameCause, yOf, causeLines);
+  const levels = columns.flatMap(({ column, ts, ageUs }) =>
+    ts === TS_ZERO ? [] : { ts, y: yOf(ageUs), column },
+  );
   nameTimestamps(context, box, levels, checkpoint);
   if (checkpointY !== null) paintWorstLag(context, box, yOf, checkpointY);
   return checkpointY;
@@ -314,14 +319,20 @@ function nameStuck(
   const { column, ageUs } = oldest;
   const { x, w, regions } = column;
   const words = say.story.stage;
-  const count = stuck.flatMap((each) => each.column.regions).filter((id) => regionsById(frame.regions).get(id)?.isLate).length;
+  const count = stuck
+    .flatMap((each) => each.column.regions)
+    .filter((id) => regionsById(frame.regions).get(id)?.isLate).length;
   const isShared = stuck.length > 1;
   const y = yOf(ageUs) - 3 - 8 * Math.max(0.8, unit);
   const xs = isShared ? stuck.map((each) => each.column.x + each.column.w / 2) : [x];
   labels.push({
     kind: 'wait',
     id: `stuck ${regions[0]}`,
-    texts: [...(isShared ? [words.severalStuck(count, ageUs)] : []), words.stuck(ageUs), briefDuration(ageUs)],
+    texts: [
+      ...(isShared ? [words.severalStuck(count, ageUs)] : []),
+      words.stuck(ageUs),
+      briefDuration(ageUs),
+    ],
     style: { colour: colours.accent, size: 14, weight: 600, align: 'center', halo: colours.paper },
     at: [x + w / 2, ...xs].map((each) => ({ x: each, y })),
     bounds: isShared ? box : { ...box, x: x + 1, w: w - 2 },
@@ -332,7 +343,12 @@ function nameStuck(
 type Mark = { readonly ts: Ts; readonly y: number } | null;
 
 /** Names the resolved ts and the checkpoint in the margin. Each Region's timestamp is under its line; a narrow diagram shows the first under its name. */
-function nameTimestamps(context: PaintContext, box: Rect, levels: readonly (NonNullable<Mark> & Pick<ResolvedTsColumn, 'column'>)[], checkpoint: Mark): void {
+function nameTimestamps(
+  context: PaintContext,
+  box: Rect,
+  levels: readonly (NonNullable<Mark> & Pick<ResolvedTsColumn, 'column'>)[],
+  checkpoint: Mark,
+): void {
   const resolved = levels[0] ?? null;
   const { colours, layout, frame, changefeed, unit } = context;
   const words = say.story.stage;

@@ -11,49 +11,56 @@ const stops: readonly LessonStop[] = [
   {
     id: 'zones',
     on: triggerAtSeconds(2.7),
-    caption: 'TiKV is a key-value database. **Each row** is an availability zone (AZ) that contains one TiKV server, called a store.',
+    caption:
+      'TiKV is a key-value database. **Each row** is an availability zone (AZ) that contains one TiKV server, called a store.',
     points: 'stage:zones',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'region',
     on: triggerAtSeconds(2.8),
-    caption: 'Keys are divided into ranges. Each column is one range, called **a Region**. Every store here has a replica of it.',
+    caption:
+      'Keys are divided into ranges. Each column is one range, called **a Region**. Every store here has a replica of it.',
     points: 'region:4',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'raft',
     on: triggerAtSeconds(2.9),
-    caption: 'One replica, **the leader**, accepts writes. The arrows are Raft messages: a write commits once two replicas have it.',
+    caption:
+      'One replica, **the leader**, accepts writes. The arrows are Raft messages: a write commits once two replicas have it.',
     points: 'peer:4@1',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'hlc',
     on: triggerAtSeconds(3.32),
-    caption: '**Its store** timestamps writes with a hybrid logical clock (HLC). The ↑ shows that a message has just moved it ahead.',
+    caption:
+      '**Its store** timestamps writes with a hybrid logical clock (HLC). The ↑ shows that a message has just moved it ahead.',
     points: 'store:1',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'cached',
     on: triggerAtSeconds(3.35),
-    caption: 'HLCs were the original design. TiKV shipped the TSO cache instead: each store caches timestamps from **PD**.',
+    caption:
+      'HLCs were the original design. TiKV shipped the TSO cache instead: each store caches timestamps from **PD**.',
     points: 'process:pd-1',
     panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'watermark',
     on: triggerAtSeconds(3.4),
-    caption: 'Each Region’s **resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
+    caption:
+      'Each Region’s **resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
     points: 'tide:resolved-ts',
     panes: DOWNSTREAM_PANE_OPTIONS,
   },
   {
     id: 'captures',
     on: triggerAtSeconds(3.45),
-    caption: '**A capture** replicates key ranges to a downstream cluster. Every write below the checkpoint has arrived there.',
+    caption:
+      '**A capture** replicates key ranges to a downstream cluster. Every write below the checkpoint has arrived there.',
     points: 'process:capture-b',
     button: 'Split Region 4',
     panes: DOWNSTREAM_PANE_OPTIONS,
@@ -68,14 +75,16 @@ const stops: readonly LessonStop[] = [
   {
     id: 'kill',
     on: triggerAtSeconds(6.3),
-    caption: 'Writes are as fast as before, but capture B’s ranges are not being replicated, so **the downstream cluster** falls behind.',
+    caption:
+      'Writes are as fast as before, but capture B’s ranges are not being replicated, so **the downstream cluster** falls behind.',
     points: 'changefeed:cf-1',
     panes: { hides: ['cluster'] },
   },
   {
     id: 'yours',
     on: triggerAtSeconds(8.5),
-    caption: '**Capture A** has taken over, and no writes were lost. Capture B has been restarted. Now it’s your turn.',
+    caption:
+      '**Capture A** has taken over, and no writes were lost. Capture B has been restarted. Now it’s your turn.',
     points: 'process:capture-a',
     button: 'Try it yourself',
   },

@@ -76,7 +76,8 @@ export const stageStringsEn = {
     slowestSpanBrief: (range: string) => `slowest: ${range}`,
     hereNow: 'current position',
     stuck: (us: number) => `stuck, ${secondsWithTenths(us)} old`,
-    severalStuck: (regions: number, us: number) => `${regions} Regions stuck, up to ${secondsWithTenths(us)} old`,
+    severalStuck: (regions: number, us: number) =>
+      `${regions} Regions stuck, up to ${secondsWithTenths(us)} old`,
     lagReached: (us: number) => `lag peaked at ${secondsWithTenths(us)}`,
     owner: 'owner',
     range: (from: string, to: string) => `${from === '−∞' ? '(' : '['}${from}, ${to})`,
@@ -192,7 +193,8 @@ export const stageStringsEn = {
       hlc: 'Milliseconds from PD, plus a logical counter for each timestamp issued. The clock jumps ahead (↑) when a message carries a later timestamp, and a new leader moves it past its Region’s max ts.',
     },
     differs: {
-      'batch-tso': 'The design that TiKV shipped: stores cache batches of timestamps from PD. A new leader flushes its cache first.',
+      'batch-tso':
+        'The design that TiKV shipped: stores cache batches of timestamps from PD. A new leader flushes its cache first.',
       hlc: 'Each store runs its own clock, starting from PD’s time. A new leader advances its clock past the Region’s last write.',
     },
   },
