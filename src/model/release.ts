@@ -2,7 +2,7 @@
 export const VERSION = '0.12.0';
 
 /** The digest of the recorded runs of the built-in scenarios. `engine/golden/release.test.ts` prints the new one when they change. */
-export const GOLDEN_DIGEST = '52e1c33a';
+export const GOLDEN_DIGEST = 'f714f368';
 
 /** Each released version with the digest of its recorded runs (`GOLDEN_DIGEST`). Links rely on these, so an entry never changes. */
 export const RELEASED_DIGESTS: Readonly<Record<string, string>> = {

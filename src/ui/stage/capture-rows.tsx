@@ -103,13 +103,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
         const range =
           nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
         const isSlowest = how === 'copies' && span.span === slowestSpan;
-        const labelChoices = [
-          ...(isSlowest && !layout.isCompact
-            ? [words.slowestSpan(range), words.slowestSpanBrief(range)]
-            : []),
-          owner && layout.isCompact && how === 'copies' && i === 0 ? words.owner : words.span[how](range),
-          range,
-        ];
+        const labelChoices = spanLabels(how, range, isSlowest, owner && i === 0, layout);
         const text = labelChoices.find(
           (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from,
         );
@@ -150,6 +144,22 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
       )}
     </>
   );
+}
+
+/** Returns a span's labels, the longest first. On a phone, the owner's first span carries the label "owner". */
+function spanLabels(
+  how: keyof typeof say.story.stage.span,
+  range: string,
+  isSlowest: boolean,
+  isFirstOfOwner: boolean,
+  { isCompact }: StageRowProps['layout'],
+): string[] {
+  const words = say.story.stage;
+  if (isCompact && isFirstOfOwner && how === 'copies') return [words.owner, range];
+  return [
+    ...(isSlowest ? [words.slowestSpan(range), words.slowestSpanBrief(range)] : [words.span[how](range)]),
+    range,
+  ];
 }
 
 /** Returns the span whose checkpoint is the changefeed's, as its owner reports it; undefined if there is no other span to compare with. */

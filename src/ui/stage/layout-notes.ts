@@ -54,15 +54,15 @@ export function layoutStatusNotes(
   taken: readonly Rect[] = [],
   lanes: readonly ProcessNoteRow[] = [],
 ): PlacedStatusNote[] {
-  const room: Room = { layout, axis, placer: new LabelPlacer(taken) };
   const spanOf = ({ ends }: StatusNote) => {
     const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
     return a === undefined || b === undefined ? 0 : Math.abs(a - b);
   };
   // Place the notes of long links first, so that the other notes avoid those links' lines.
-  return notes
-    .toSorted((a, b) => spanOf(b) - spanOf(a))
-    .flatMap((note) => {
+  const sorted = notes.toSorted((a, b) => spanOf(b) - spanOf(a));
+  const placeAll = (hasTextBelowZones: boolean) => {
+    const room: Room = { layout, axis, placer: new LabelPlacer(taken) };
+    return sorted.flatMap((note) => {
       const textWithLocation = noteTextWithLocation(note, nameOf);
       const [lane] = [note.holder, ...note.ends].flatMap((end) =>
         lanes.filter(({ process }) => process === end),
@@ -70,10 +70,19 @@ export function layoutStatusNotes(
       const noteInPlace =
         inPlace(room, note, textWithLocation) ?? (lane && inLane(room, note, textWithLocation, lane));
       if (noteInPlace && noteInPlace.words !== '') return [noteInPlace];
-      const noteInStrip = put(room, note, textWithLocation, freeStripBelowZones(layout), 0);
+      const noteInStrip = hasTextBelowZones
+        ? put(room, note, textWithLocation, freeStripBelowZones(layout), 0)
+        : null;
       const icon = noteInPlace ?? (noteInStrip === null ? iconOf(room, note, lane) : null);
       return [icon, noteInStrip].filter((each) => each !== null);
     });
+  };
+  const countOf = (placed: readonly PlacedStatusNote[]) => new Set(placed.map(({ note }) => note)).size;
+  const withText = placeAll(true);
+  if (countOf(withText) === notes.length) return withText;
+  // One note's text can fill the strip below the zones, and leave no room for another's icon.
+  const withIcons = placeAll(false);
+  return countOf(withIcons) > countOf(withText) ? withIcons : withText;
 }
 
 interface Room {

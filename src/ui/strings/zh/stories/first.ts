@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const FIRST_STORIES_ZH = {
   'healthy-cluster': {
-    english: '',
+    english: '666cdb62',
     title: '健康的集群',
     shows:
       '6 个 Region 的副本分布在 3 个可用区，使用混合逻辑时钟 (HLC)，并通过 changefeed 同步到下游集群。没有脚本：可以分裂或合并 Region、迁移 leader 或终止 capture，观察各自的代价。',
