@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, frameOf, freshTest, open, openAt, openMenu, pause, seek, test } from './helpers.ts';
+import { expect, frameOf, freshTest, openAt, openMenu, pause, seek, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
 
 const SIZES = [
@@ -20,7 +20,8 @@ for (const [language, words] of [
     async ({ page }) => {
       await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
       await watchCanvases(page);
-      await open(page, '');
+      await page.goto('./');
+      await page.locator('.story-watch').waitFor();
       await pause(page);
       expect(await page.evaluate(() => window.raftide.commands())).toEqual([]);
       for (const size of SIZES) {

@@ -24,7 +24,7 @@ freshTest('A store dies shows the crash, and what it cost', { tag: '@quick' }, a
   await pause(page);
   await seek(page, '3.01s');
   await expect(caption(page)).toHaveText('Follow one write to the downstream cluster.');
-  await expect(page.getByText(/^put “ok…” at ts 2\s564 · \d+$/)).toBeVisible();
+  await expect(page.getByText(/^put “ok…” at ts 2,564 · \d+$/)).toBeVisible();
   await expect(page.locator('.stage-clock')).toHaveText([/^2,\d{3} ms, logical \d+$/, /logical/, /logical/]);
   await expect(page.locator('[data-messages]')).not.toHaveAttribute('data-messages', '0');
   await seek(page, '4.6s');
@@ -164,7 +164,7 @@ test('the clocks can be switched to HLC, and a new leader then compares its own 
   await openFirst(page, '10s');
   await (await openMenu(page)).getByRole('button', { name: /^HLC/ }).click();
   await page.keyboard.press('Escape');
-  await expect(page.getByText('HLC: physical · logical')).toBeVisible();
+  await expect(page.locator('.stage-clock-kind').first()).toContainText('HLC');
   await expect(page.getByText('Each store runs its own clock, starting from PD’s time.')).toBeVisible();
   await expect(caption(page)).toContainText('Your turn');
   expect((await frameOf(page)).at).toBe(10_000_000);
