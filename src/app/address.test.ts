@@ -6,7 +6,7 @@ describe('runToOpenFromUrl', () => {
     for (const href of ['http://host/', 'http://host/#', 'http://host/#/']) {
       expect(await runToOpenFromUrl(href)).toMatchObject({
         ok: true,
-        value: { scenario: { id: 'a-store-dies' }, viewpoint: { at: 2_000_000, selection: null } },
+        value: { scenario: { id: 'healthy-cluster' }, viewpoint: { at: 2_700_000, selection: null } },
       });
     }
   });

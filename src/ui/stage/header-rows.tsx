@@ -178,7 +178,8 @@ function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & {
     if (head.range !== null)
       return (
         <span>
-          Region {id} <small>{head.range}</small>
+          {`Region ${id} `}
+          <small>{head.range}</small>
         </span>
       );
     if (head.isNew && column.w - head.keysW > 3.2 * head.w) return words.newRegion(region.id);
