@@ -38,8 +38,10 @@ export function ReplicaCellMarkView({
   const { is, names, detail, dots, bar } = mark;
   const voters = dots.flat().length;
   const textH = bar === undefined ? h : h - 5;
+  // In a cell of medium width, smaller circles leave room for the name.
+  const narrowDotPx = w > 100 && w < 120 ? 12 : 15;
   const dotPx = Math.floor(
-    Math.min(textH - 6, (w > 200 ? 24 : 15) * Math.max(1, unit), (w - 6) / Math.max(1, voters) - 2),
+    Math.min(textH - 6, (w > 200 ? 24 : narrowDotPx) * Math.max(1, unit), (w - 6) / Math.max(1, voters) - 2),
   );
   const hasDots = voters > 0 && dotPx >= 5;
   const textRoomPx =
