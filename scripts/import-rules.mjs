@@ -60,11 +60,11 @@ const UI_ROWS = [
   ['stage'],
   ['tide', 'chart'],
   ['pictures', 'reads', 'transactions', 'transport', 'trade-off'],
-  ['panels', 'streams', 'recovery', 'cluster', 'tries'],
+  ['panels', 'streams', 'recovery', 'cluster', 'tries', 'waterfall'],
   ['story'],
   ['breaking'],
   ['lesson'],
-  ['messages', 'rules', 'compare', 'script', 'servers', 'heat', 'waterfall'],
+  ['messages', 'rules', 'compare', 'script', 'servers', 'heat'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));
