@@ -53,6 +53,7 @@ test('a clock, a watermark and a message explain themselves under the pointer', 
   await openAt(page, 'healthy-cluster', '3.32s');
   const tooltip = page.getByRole('tooltip');
   await expect(page.locator('.stage-clock-kind')).toHaveText(['HLC↑100 ms', 'HLC', 'HLC']);
+  await expect(page.locator('.stage-span[data-lit]')).toHaveText('(−∞, g) sets the checkpoint');
   await page.locator('.stage-clock').first().hover();
   await expect(tooltip).toContainText('The hybrid logical clock (HLC) of store 1');
   await page.locator('.stage-water').hover({ position: { x: 10, y: 10 } });

@@ -415,6 +415,8 @@ export interface ChangefeedRow {
     /** The span's table, in a scenario with tables. */
     readonly table?: { readonly id: number; readonly name: string };
   }[];
+  /** The span that sets the checkpoint, as the owner reports it; absent if the checkpoint is waiting for something else. */
+  readonly slowestSpan?: string;
   /** The changefeed's pending schema changes; absent in a scenario without tables. */
   readonly ddl?: DdlRow;
   /**

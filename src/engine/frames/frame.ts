@@ -424,10 +424,16 @@ export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
     return ownedChangefeeds.map((row) => ({
       ...row,
       ...(i === 0 ? {} : { copiesBack: true }),
+      ...slowestSpanOf(row),
       checkpointLagUs: lag(row.checkpointTs),
       resolvedLagUs: lag(row.resolvedTs),
     }));
   });
+}
+
+function slowestSpanOf({ heldBy }: Pick<ChangefeedRow, 'heldBy'>): Pick<ChangefeedRow, 'slowestSpan'> {
+  const reason = heldBy.find((each) => each[0] === 'held.span');
+  return reason === undefined ? {} : { slowestSpan: reason[1] };
 }
 
 function ownerless(id: string, { checkpoint, resolved }: ChangefeedPosition): ChangefeedRow {

@@ -166,7 +166,7 @@ function spanLabels(
 function slowestSpanOf({ frame, changefeed, state }: StageRowProps): string | undefined {
   const row = frame.changefeeds.find(({ id }) => id === changefeed);
   if (row === undefined || row.spans.length < 2 || isCourseLessonOpen(state)) return undefined;
-  return row.heldBy.find((reason) => reason[0] === 'held.span')?.[1];
+  return row.slowestSpan;
 }
 
 /** Says why a capture's lane is empty. */

@@ -62,7 +62,7 @@ export function layoutLabels(
     };
   };
   const single = ({ y, h: rowH, cellH }: StoreRowLayout<unknown>): StoreLabelBoxes => {
-    const cardH = Math.min(rowH - 3, Math.max(cellH, 2 * lineH) + 14 * unit);
+    const cardH = Math.min(rowH - Math.max(3, rowH / 7), Math.max(cellH, 2 * lineH) + 14 * unit);
     const card = rect(cardX, y + (rowH - cardH) / 2, cardW, cardH);
     if (!wantsClock || !hasTwoLines)
       return { card, name: rect(x, y + (rowH - lineH) / 2, textW, lineH), clock: null, clockKind: null };
