@@ -9,7 +9,7 @@ const entries = (page: Page, store: number) =>
 
 test('a countdown leads to its end, and Run until takes a time @full', async ({ page }) => {
   await openAt(page, 'store-lost', '4.5s');
-  const countdown = page.locator('.cause-note[data-mark=timer]').filter({ hasText: 'declares' });
+  const countdown = page.locator('.cause-note[data-mark=timer]').filter({ hasText: 'marks it Down' });
   const card = page.getByRole('dialog', { name: 'Run until' });
   await countdown.last().click();
   await card.getByRole('button', { name: 'Go' }).click();

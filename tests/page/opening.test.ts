@@ -37,7 +37,10 @@ test.each<[string, object]>([
     '#/design/basics/2?question',
     { screen: { kind: 'path' }, lesson: { isAsking: false, move: null, index: 0 } },
   ],
-  ['#/no-such-story', { scenario: { id: 'healthy-cluster' }, banner: expect.stringContaining('no-such-story') }],
+  [
+    '#/no-such-story',
+    { scenario: { id: 'healthy-cluster' }, banner: expect.stringContaining('no-such-story') },
+  ],
   ['#/explain', { lesson: { explainsScreen: true, isOpen: true, index: 0 } }],
   [LESSON, atStop(0)],
   [`${LESSON}&stop=2`, atStop(1)],

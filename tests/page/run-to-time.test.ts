@@ -12,7 +12,7 @@ const frameOf = ({ state }: TestTab) => must(state.frame, 'a frame');
 const downTimers = (tab: TestTab) => frameOf(tab).timers.filter(({ what }) => what === 'store-down');
 const storeCountdown = (tab: TestTab) =>
   must(
-    countdownsIn(frameOf(tab)).find(({ words }) => words.includes('declares')),
+    countdownsIn(frameOf(tab)).find(({ words }) => words.includes('marks it Down')),
     'PD’s countdown',
   );
 

@@ -54,3 +54,11 @@ test.each<[string, string[], number[]]>([
 test('a fix that the user added stays', () => {
   expect(omittedFrom([CUT, '3s heal id=cut', '4s evictLeader store=1'], [1])).toEqual([4]);
 });
+
+test('a script stays whole while a safety rule is disabled, since it may be what exposes the violation', () => {
+  const story = must(libraryDoc('ack-before-disk'), 'a scenario');
+  const at = must(story.commands[0], 'a command').at;
+  const omitted = (off: readonly string[]) =>
+    laterFixesOf({ document: { ...story, rules: { ...story.rules, off } }, clicks: [], captioned: [] }, at);
+  expect([omitted([]).length > 0, omitted(['R-ACK-AFTER-PERSIST'])]).toEqual([true, []]);
+});

@@ -16,8 +16,9 @@ const FAULTS = ['fault', 'loseDisk', 'killAz', 'disaster', 'slowView', 'hotRegio
 export function laterFixesOf(authored: AuthoredDocument, at: SimTime): ScenarioCommand[] {
   const { commands, rules } = authored.document;
   const incident = incidentCommandsOf(authored.document);
-  const hasStarted = rules.off.length > 0 || incident.some((command) => command.at <= at);
-  if (!hasStarted || isBetweenFlaps(commands, at)) return [];
+  // Without a safety rule, a restart or a leader transfer may be what exposes the violation, so leaving it out would hide one.
+  if (rules.off.length > 0) return [];
+  if (!incident.some((command) => command.at <= at) || isBetweenFlaps(commands, at)) return [];
   const later = incident.filter((command) => command.at > at);
   const faults = later.filter((command) => isLaterFault(command, incident));
   const ends = faults.flatMap(
