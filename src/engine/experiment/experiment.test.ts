@@ -4,6 +4,7 @@ import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { commandAt, engineCoreAdvancedTo, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { storyOf } from '../testing.ts';
 
 const AT = 500 * MS;
 const IDLE = tinyScenario(NO_CHANGEFEED);
@@ -153,4 +154,16 @@ test('a delayed Raft message is watched until it arrives, or something makes up 
     to,
     end: { how: 'arrived' },
   });
+});
+
+test('a caller that asks until `reached` passes its time gets the result, although confirming a catch-up runs further ahead', () => {
+  const scenario = { ...storyOf('a-store-dies'), commands: [commandAt(2 * S, 'kill process=capture-b')] };
+  const experiment = engineCoreAdvancedTo(scenario, 2 * S).experiment({ commands: [0], horizonUs: 8 * S });
+  const until = 7 * S;
+  while (experiment.view(until).closedAt === null && experiment.view(until).reached < until)
+    experiment.advance(until, Infinity);
+  const { closedAt, caughtUpAt, reached } = experiment.view(until);
+  expect(closedAt).toBeLessThan(until);
+  expect(reached).toBeGreaterThan(until);
+  expect(reached - must(caughtUpAt, 'a catch-up')).toBe(3 * S);
 });
