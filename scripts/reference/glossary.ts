@@ -7,7 +7,7 @@ import { page, prose } from './markdown.ts';
 export function glossaryPage(): string {
   return page(
     'Glossary',
-    'The terms that the page uses, by area and with their sources. In the page, the key `H` opens the same list.',
+    'This glossary defines the terms that Raftide uses, grouped by area, with a source for each. Press `H` on the page to open the same list.',
     GLOSSARY_AREAS.flatMap((area) => [
       `## ${glossary.areas[area]}`,
       ...TERMS.filter((term) => term.area === area).map(

@@ -37,17 +37,16 @@ const SLOW_MERGE = [
   ),
   'Every write was acknowledged and could be read upstream. The changefeed stayed `normal`, its checkpoint passed the lost keys, and later keys arrived. ' +
     'Store 1 kept publishing a resolved ts for the absorbed Region. `src/engine/incidents/slow-merge.test.ts` runs the four cases.',
-  'Transactions are lost too. With the rows of a table, and a subscriber in place of the changefeed, a stall of 16 s left all 12 transactions out of the stream, and a stall of 6 s left out 2 of 2. ' +
+  'Transactions are lost too. The experiment was repeated with table rows, using a plain subscriber instead of the changefeed. All 12 transactions were missing from the stream after a 16 s stall, and both of 2 were missing after a 6 s stall. ' +
     'The controls lost none. All this was predicted, and confirmed in three passes. TiCDC was not run.',
-  'It is not known how often such a stall happens naturally, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the real one. ' +
-    'One search found no report of this bug, and this project has filed none.',
+  'It is not known how often such a stall happens naturally, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the bug in real TiKV. A single search found no existing report of this bug, and this project has not filed one.',
 ];
 
 export function knownBugsPage(): string {
   return page(
     'Known bugs',
-    'Each of these bugs in the real systems has a built-in scenario. Most of the scenarios pass as they are, and fail when the safety rule that prevents the bug is ' +
-      'disabled; `raftide rules` says which. More reports are replayed as tests, in `src/engine/incidents`. ' +
+    'Each of these bugs in the real systems has a built-in scenario. Most of the scenarios pass by default and fail when the safety rule that prevents the bug is ' +
+      'disabled; `raftide rules` says which. More bug reports are reproduced as tests in `src/engine/incidents`. ' +
       'One bug has no report: [a slow merge loses changes](#a-slow-merge-loses-changes).',
     [
       'In the page, **Lessons and scenarios** lists them under **Real bugs**. A search for a report, such as `raftide list tikv#12573`, finds its scenario.',

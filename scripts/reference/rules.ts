@@ -16,7 +16,7 @@ export function rulesPage(): string {
     'A safety rule is a protocol step that a scenario can disable, to show what it protects against. The [checks](checks.md) that guard it detect ' +
       'the resulting violation.',
     [
-      'Each rule’s scenario passes as it is, and fails without the rule:',
+      'Each rule’s scenario passes with the rule enabled and fails with it disabled:',
       fenced('sh', 'raftide run ack-before-disk --off R-ACK-AFTER-PERSIST'),
       'A rule that the real systems do not have is disabled by default, and `--on` enables it. A document has [`rules.off` and `rules.on`](scenario.md#rules). ' +
         '[Sources](../protocols/README.md#sources) explains the short names of repositories and papers.',

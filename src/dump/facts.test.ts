@@ -141,7 +141,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   [
     'leaders 11 apart',
     storeOutputWithStatuses({ leader_count: 456 }, { leader_count: 445 }),
-    'more uneven than PD tolerates',
+    'more unbalanced than PD tolerates',
   ],
   [
     'leaders by weight',

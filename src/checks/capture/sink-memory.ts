@@ -6,7 +6,7 @@ const INFO = {
   id: 'sink-memory',
   title: 'Buffered changes stay within the memory quota',
   words:
-    'The changes that a store buffers for slow captures, or a capture for a slow downstream, stay within its memory quota. The quota may be exceeded by one message or transaction, and by the small error messages that close subscriptions. What a store had buffered when its quota was lowered may stay, but not grow.',
+    'The changes that a store buffers for slow captures, or a capture for a slow downstream, stay within its memory quota. The quota may be exceeded by one message or transaction, and by the small error messages that close subscriptions. If a store’s quota is lowered, the data that it has already buffered may remain but must not grow.',
   source:
     'tikv: components/cdc/src/channel.rs; tikv#10135; tiflow: pkg/config/server_config.go (DefaultChangefeedMemoryQuota)',
   noticeable: false,

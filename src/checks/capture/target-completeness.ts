@@ -32,7 +32,7 @@ const INFO = {
   id: 'target-completeness',
   title: 'Queues, files and databases get every change',
   words:
-    'When a changefeed publishes a checkpoint, every change up to it has reached its queue, object storage or SQL database, or was handed to its blackhole. A later change of the same key counts instead if an incremental scan sent it in place of the earlier one.',
+    'When a changefeed publishes a checkpoint, every change up to it has reached its queue, object storage or SQL database, or was handed to its blackhole. If an incremental scan skipped a change and sent a later version of the same key, that version is accepted instead.',
   source: 'tiflow: cdc/owner/ddl_sink.go (EmitCheckpointTs)',
   noticeable: true,
   only: 'changefeeds that write to a queue, to object storage, to a SQL database or to a blackhole',

@@ -10,7 +10,7 @@ const INFO = {
   id: 'log-kept',
   title: 'A store’s log keeps committed entries',
   words:
-    'No process finds that its own log is missing or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running. A panic over exactly those entries that a store’s disk acknowledged and then lost is reported as damage.',
+    'A process never finds that its own log lacks or contradicts a committed entry. A real process would panic at that point, and again at every restart, while the others keep running. If the panic is caused only by entries that a faulty disk acknowledged and then lost, it is reported as data loss (damage) rather than as a violation.',
   source: 'raft-rs: src/raft_log.rs (commit_to)',
   noticeable: false,
   kinds: ['raft.committed', 'raft.persisted', 'process.crashed'],

@@ -17,7 +17,7 @@ const INFO = {
   id: 'ddl-order',
   title: 'Schema changes and rows arrive in order',
   words:
-    'A schema change reaches the downstream after all rows of its table up to its commit ts, and before the first later one.',
+    'A schema change reaches the downstream after all of the table’s rows up to the change’s commit ts and before any later row.',
   source: 'tiflow: cdc/owner/ddl_manager.go',
   noticeable: true,
   only: SCHEMA_CHECK_PRECONDITION,

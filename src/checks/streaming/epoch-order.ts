@@ -39,7 +39,7 @@ export const streamEpochOrderCheck = defineStreamCheck(EVENT_KINDS, EpochOrder, 
   id: 'stream-epoch-order',
   title: 'Epochs commit in order',
   words:
-    'A view commits the checkpoints of its current actor in the order in which their barriers were injected. Each has a higher epoch than the previous one, and builds on it.',
+    'A view commits the checkpoints of its current actor in the order in which their barriers were injected. Each checkpoint has a higher epoch than the previous one and builds on it.',
   source: CHECKPOINT_DESIGN_CITATION,
   noticeable: false,
 });

@@ -32,7 +32,7 @@ export const viewLogKeptCheck = defineStreamCheck(KINDS, LogKept, {
   id: 'stream-log-kept',
   title: 'A view’s log is kept while it is needed',
   words:
-    'A view’s log keeps each epoch until every view in the same database that reads it has committed that epoch.',
+    'A materialized view’s change log retains each epoch until all of its downstream views in the same database have committed that epoch.',
   source: PARTIAL_CHECKPOINT_CITATION,
   noticeable: false,
 });

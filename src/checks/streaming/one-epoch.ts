@@ -29,7 +29,7 @@ export const restoreFromOneEpochCheck = defineStreamCheck(EVENT_KINDS, OneEpoch,
   id: 'stream-one-epoch',
   title: 'A view restores all its state from one epoch',
   words:
-    'An actor restores all its state tables, and its position in the changefeed, from the committed epoch of its view.',
+    'An actor restores all of its state tables and its changefeed offset from the committed epoch of its view.',
   source: CHECKPOINT_DESIGN_CITATION,
   noticeable: false,
 });

@@ -25,7 +25,8 @@ class UpstreamFirst {
 export const upstreamViewCommitsFirstCheck = defineStreamCheck(VIEW_EVENT_KINDS, UpstreamFirst, {
   id: 'stream-upstream-first',
   title: 'Upstream views commit first',
-  words: 'A view never commits a higher epoch than any view in the same database that it reads from.',
+  words:
+    'A materialized view never commits a higher epoch than any of its upstream views in the same database.',
   source: PARTIAL_CHECKPOINT_CITATION,
   noticeable: false,
 });

@@ -27,7 +27,7 @@ const INFO = {
   id: 'target-contents',
   title: 'Queues, files and databases contain what upstream wrote',
   words:
-    'Decoded from their bytes, the messages and files contain every change up to the checkpoint, with the same type, value and old value as upstream, and with the schema that was in effect at its commit ts. A database that executes the statements has the same rows as upstream once the checkpoint has passed them.',
+    'When decoded, the messages and files contain every change up to the checkpoint, with the same type, value and old value as upstream, and with the schema that was in effect at its commit ts. A database that executes the statements has the same rows as upstream once the checkpoint has passed them.',
   source: 'tiflow: cmd/kafka-consumer, cmd/storage-consumer; ticdc#1882',
   noticeable: true,
   only: 'changefeeds that write to a queue, to object storage or to a SQL database',

@@ -10,7 +10,7 @@ const INFO = {
   id: 'provider-order',
   title: 'A store’s timestamps increase',
   words:
-    'A store issues timestamps in increasing order. After a flush of its TSO cache, it uses none from before the newly fetched batch. After a failed flush, it uses none that it had cached before.',
+    'A store issues timestamps in increasing order. After flushing its TSO cache, it never uses a timestamp older than the newly fetched batch. Even if the flush fails, it never uses a previously cached timestamp.',
   source: 'tikv: components/causal_ts/src/tso.rs',
   noticeable: false,
   kinds: ['process.started', 'tso.granted', 'ts.flushed', 'ts.flush-failed', 'raw.locked', 'raw.stamped'],

@@ -165,7 +165,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
     'a zone for followers',
     counted('a a b b c c', 100, (id) => (id > 4 ? 0 : 50)) + FOLLOWER_ZONE,
     'Placement rules keep leaders off stores 5, 6.',
-    'uneven',
+    'unbalanced',
   ],
   [
     'the same without the rules',
@@ -176,7 +176,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
   [
     'DR auto-sync',
     cluster('a a b b', { voters: [1, 2, 3], learners: [4] }) + DR,
-    'If b goes down, writes wait for at least 30 s.',
+    'If b goes down, writes stall for at least 30 s.',
     'no Region becomes unavailable',
   ],
   [
@@ -186,7 +186,7 @@ test.each<[name: string, text: string, says: string, never: string]>([
       '"replication_status": {"state_id": 7}, "epoch"',
     ),
     'writes may wait even though Regions keep their majority',
-    'writes wait for',
+    'writes stall',
   ],
   [
     'zones that differ in case',

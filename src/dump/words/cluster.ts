@@ -32,7 +32,7 @@ export const clusterSentences = {
   'region.pending': (ids: Ids, on: Ids) =>
     `${regionListWithHave(ids)} a lagging replica (pending peer), on ${storeList(on)}.`,
   'region.waits': (ids: Ids) =>
-    `${regionListWithHave(ids)} a majority only with a lagging replica, so writes wait for it.`,
+    `${regionListWithHave(ids)} a majority only with a lagging replica, so writes are blocked until it catches up.`,
   'all.halted': '`halt-scheduling` is true, so PD is not repairing or balancing Regions.',
   'region.answers': (id: number, living: number, voters: number, leader: number) =>
     `Region ${id} is available: ${living} of ${voters} voters are up, and the leader is on store ${leader}.`,

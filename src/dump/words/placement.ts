@@ -60,15 +60,15 @@ export const placementSentences = {
   'dr.mode': (primary: string, dr: string) =>
     `DR auto-sync is on: a write needs a voter in ${primary} and one in ${dr}.`,
   'dr.waits': (ms: number) =>
-    `If the voters of one site are lost, writes wait for ${formatDurationMs(ms)} (\`wait-store-timeout\`).`,
+    `If the voters at one site are lost, writes stall until PD switches to async mode after ${formatDurationMs(ms)} (\`wait-store-timeout\`).`,
   'dr.sites':
     'DR auto-sync is on. For its sites and its timeout, paste `pd-ctl config show replication-mode`.',
   'dr.behind': (state: string) =>
     `DR auto-sync is in state \`${state}\`, not \`sync\`: the DR site may be missing acknowledged writes.`,
   'dr.zone': (zone: string, ms: number) =>
-    `If ${zone} goes down, writes wait for at least ${formatDurationMs(ms)}.`,
+    `If ${zone} goes down, writes stall for at least ${formatDurationMs(ms)}.`,
   'dr.stores': (ids: Ids, ms: number) =>
-    `Without ${storeList(ids)}, writes wait for at least ${formatDurationMs(ms)}.`,
+    `Losing ${storeList(ids)} would stall writes for at least ${formatDurationMs(ms)}.`,
   'dr.then':
     'Regions keep their majority, but DR auto-sync needs a voter in each site. After `wait-store-timeout`, PD switches to asynchronous replication.',
   'dr.maybe':
@@ -94,7 +94,7 @@ export const placementSentences = {
     'It takes less time if many Regions are small: a Region of up to 20 MiB counts as one fifth.',
   'leaders.by-rule': (ids: Ids) => `Placement rules keep leaders off ${storeList(ids)}.`,
   'leaders.unknown': (most: number, count: number, least: number, others: number) =>
-    `Leaders are uneven, perhaps because of a placement rule: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
+    `Leaders are unbalanced, possibly because of a placement rule: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
   'loss.unknown':
     'Region counts alone do not show what becomes unavailable when stores go down. Paste `pd-ctl region`.',
   'region.counted': (ids: Ids) => `${regionList(ids)} may have too few voters.`,

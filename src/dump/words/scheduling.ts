@@ -20,7 +20,7 @@ export const schedulingSentences = {
   'leaders.rests': (most: number, count: number, least: number, others: number) =>
     `PD considers the leaders balanced: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
   'leaders.uneven': (most: number, count: number, least: number, others: number) =>
-    `Leaders are more uneven than PD tolerates: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
+    `Leaders are more unbalanced than PD tolerates: store ${most} has ${formatInteger(count)}, store ${least} has ${formatInteger(others)}.`,
   'leaders.by-count': (difference: number, tolerance: number) =>
     `The difference is ${formatInteger(difference)}, and PD rebalances above ${formatInteger(tolerance)}.`,
   'leaders.by-size': (difference: number, tolerance: number) =>

@@ -7,8 +7,7 @@ export const scaleOutBalanceStory = scriptedStory({
   title: 'Scale-out: PD rebalances onto new stores',
   shows:
     'A Region with replicas on three of six stores is split repeatedly. PD moves replicas to the empty stores, never placing two ' +
-    'replicas of a Region in the same zone. With only six Regions, the imbalance soon falls within PD’s tolerance, so the stores end ' +
-    'up uneven and leaders are not rebalanced.',
+    'replicas of a Region in the same zone. With only six Regions, the imbalance soon falls within PD’s tolerance, so the stores remain unbalanced and leaders are not rebalanced.',
   config: {
     ...STORY_CONFIG,
     store: { ...STORY_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },

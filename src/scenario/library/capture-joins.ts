@@ -6,7 +6,7 @@ export const captureJoinsStory = defineStory({
   id: 'capture-joins',
   title: 'Captures join and fail over',
   shows:
-    'TiCDC’s high availability, starting from a single node. One capture becomes the owner and replicates six tables. Two more join ' +
+    'This scenario demonstrates TiCDC’s high availability, starting from a single node. One capture becomes the owner and replicates six tables. Two more join ' +
     'and share the load. Then a capture crashes, followed by the owner. Each time, the remaining captures resume from the checkpoint.',
   seed: 4,
   untilUs: 40 * US_PER_S,

@@ -6,7 +6,7 @@ export const ddlBehindIndexStory = defineStory({
   id: 'ddl-behind-index',
   title: 'A DDL waits behind ADD INDEX',
   shows:
-    'TiDB takes 26 s to build an index, and the changefeed continues after 10 s. The table’s next DDL waits until the index is built. If sent immediately, it would time out in TiDB’s DDL queue and be queued again on every retry.',
+    'TiDB takes 26 s to build an index, but the changefeed stops waiting for it after 10 s. The table’s next DDL is held back until the index is built. Otherwise, that DDL would time out in TiDB’s DDL queue and be queued again on every retry.',
   seed: 4,
   untilUs: 50 * US_PER_S,
   stopWhenDrained: true,

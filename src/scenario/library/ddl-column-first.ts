@@ -9,7 +9,7 @@ export const ddlColumnFirstStory = defineStory({
   id: 'ddl-column-first',
   title: 'A new column arrives before its DDL',
   shows:
-    'Canal-JSON sends DDL events only to partition 0. A consumer of the other partitions can see a new column before its DDL, and must handle that. Rows written before the column was added are read with its default value.',
+    'Canal-JSON sends DDL events only to partition 0. A consumer of the other partitions can see a new column before it sees the DDL, so it must handle that case. In rows written before the column was added, the column reads as its default value.',
   seed: 4,
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,

@@ -6,7 +6,7 @@ export const ddlJobLockStory = defineStory({
   id: 'ddl-job-lock',
   title: 'A DDL job lock blocks every table',
   shows:
-    'A TiDB server loses its connection while committing a schema change, and leaves a lock in the DDL job table. No table can advance past that lock, because a DDL could commit there. Every table stalls, even though no DDL is running downstream.',
+    'A TiDB server loses its connection while committing a schema change and leaves a lock in the DDL job table. No table can advance past that lock, because a DDL could commit there. Every table stalls, even though no DDL is running downstream.',
   seed: 4,
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,

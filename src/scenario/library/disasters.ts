@@ -151,8 +151,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-undo',
       title: 'Undo back to the last syncpoint',
       shows:
-        'The upstream is lost, and a tool rolls the downstream cluster back to its last syncpoint. It reads that cluster’s changes since ' +
-        'the syncpoint, and writes their old values back. This was proposed for TiCDC (tiflow#2352) but never built.',
+        'The upstream is lost, and a tool rolls the downstream cluster back to its last syncpoint. It reads that cluster’s changes since the syncpoint and writes the old values back. This was proposed for TiCDC (tiflow#2352) but never built.',
       commands: [
         CUT_LINK_COMMAND,
         DISASTER,
@@ -374,7 +373,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       id: 'dr-switchover',
       title: 'A planned switchover',
       shows:
-        'A drill that operators run while both clusters are healthy: stop writes, wait for the checkpoint to catch up, reverse the ' +
+        'Operators run this drill while both clusters are healthy. They stop writes, wait for the checkpoint to catch up, reverse the ' +
         'changefeed, and switch the application over. No data is lost, at the cost of a short outage.',
       commands: [{ at: 3 * US_PER_S, do: 'switchover' }],
       beats: [

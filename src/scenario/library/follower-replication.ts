@@ -357,8 +357,8 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     id: 'fr-trouble',
     title: 'Playground: follower replication',
     shows:
-      'Five voters and a learner run in three zones, with logs so short that a replica that was down needs a snapshot from a peer in its ' +
-      'zone. Sweep it with --nemesis: agents are killed, isolated and mislabeled, and all replicas must end up with the same log and ' +
+      'Five voters and a learner run in three zones. Raft logs are truncated aggressively, so a replica that was down needs a snapshot from a peer in its ' +
+      'zone. Run raftide sweep with --nemesis to kill, isolate and mislabel the relaying replicas at random. All replicas must still end up with the same log and ' +
       'data.',
     config: {
       ...BROADCAST,

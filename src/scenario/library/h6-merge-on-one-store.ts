@@ -5,7 +5,7 @@ export const mergeOnOneStoreStory = timestampStory({
   id: 'h6-merge-on-one-store',
   title: 'Merging two Regions with leaders on one store',
   shows:
-    'The control case for a merge without a timestamp flush. Region 1’s leader is first transferred to store 2, which flushes its TSO ' +
+    'This is the control case for a merge without a timestamp flush. Region 1’s leader is first transferred to store 2, which flushes its TSO ' +
     'cache at that point. The merge does not need another flush, so disabling R-FLUSH-MERGE is harmless here.',
   rules: { off: ['R-FLUSH-MERGE'] },
   commands: [

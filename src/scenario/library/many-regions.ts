@@ -35,7 +35,7 @@ export const hundredRegionsStory = defineStory({
   id: 'large',
   title: 'A hundred Regions on nine stores',
   shows:
-    'Three hundred replicas are spread across three zones. Then a store is killed. It was the leader of a third of its Regions, so their followers on other stores start elections.',
+    'Three hundred replicas are spread across three zones. Then a store is killed. It was the leader for a third of the Regions that it hosted, so their followers on other stores start elections.',
   seed: 3,
   cluster: clusterOf(9, 100),
   config: STORY_CONFIG,
@@ -81,7 +81,7 @@ export const thousandRegionsStory = defineStory({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',
   shows:
-    'Three thousand replicas. Idle Regions hibernate: their leaders stop sending heartbeats and their followers stop their election timers, until a write ' +
+    'The cluster has three thousand replicas. Idle Regions hibernate: their leaders stop sending heartbeats and their followers stop their election timers, until a write ' +
     'or a lost store wakes them.',
   seed: 4,
   cluster: clusterOf(30, 1_000),

@@ -5,7 +5,7 @@ export const mergeGenerationsStory = scriptedStory({
   id: 'merge-generations',
   title: 'A slow replica and a retried merge',
   shows:
-    'A merge is rolled back, writes resume, and a second attempt succeeds while the replica on store 3 is still at the first. It must not mistake the first ' +
+    'A merge is rolled back, writes resume, and a second attempt succeeds while the replica on store 3 is still applying the first attempt. That replica must not mistake the first ' +
     'PrepareMerge for the second, or it loses the writes in between.',
   commands: [
     // The target Region's leader does not see the PrepareMerge, so the first merge attempt hangs.

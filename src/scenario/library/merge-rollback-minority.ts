@@ -6,7 +6,7 @@ export const mergeRollbackMinorityStory = scriptedStory({
   title: 'A merge rollback needs a majority',
   shows:
     'Only one store has applied a merge. Then the target Region’s replica is removed from the store with the source Region’s leader, ' +
-    'so from there the target appears not to exist. One store’s view must not be enough to roll the merge back.',
+    'so to that store, the target appears not to exist. One store’s view must not be enough to roll the merge back.',
   commands: [
     // Store 1 leads the target Region. It proposes the CommitMerge only once store 2 cannot hear it.
     stallLane(1, 'slow-1', 1, 2),

@@ -13,7 +13,7 @@ export const nemesisTikvStory = defineStory({
   id: 'nemesis-tikv',
   title: 'Playground: TiKV and CDC',
   shows:
-    'Raw operations and transactions run on four stores. Sweep it with --nemesis: each seed injects random splits, merges, moves, ' +
+    'Raw operations and transactions run on four stores. When you run raftide sweep with --nemesis, each seed injects random splits, merges, moves, ' +
     'crashes, partitions and stalls, and then heals the faults. In the end, the clusters must match, with no money lost. The ' +
     'downstream cluster rejects writes from a capture that has lost its lease (R-FENCE). TiKV-CDC has no such rule, and would fail on ' +
     'some seeds.',

@@ -18,7 +18,7 @@ export const oldTermEntryStory = scriptedStory({
   id: 'old-term-entry',
   title: 'Raft’s Figure 8: an entry from an earlier term',
   shows:
-    'Figure 8 of the Raft paper, on three stores. Store 1 is reelected and replicates entries from its earlier term to store 2, which ' +
+    'This scenario reproduces Figure 8 of the Raft paper on three stores. Store 1 is reelected and replicates entries from its earlier term to store 2, which ' +
     'makes a majority. But store 3 has a newer entry at the same index, and can still win an election and overwrite them. So a leader ' +
     'only commits entries from its own term by counting replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only ' +
     'one is in flight at a time.',

@@ -19,8 +19,7 @@ export const txnFollowStory = defineStory({
   id: 'txn-follow',
   title: 'One transaction, from BEGIN to MySQL',
   shows:
-    'A transfer with TiDB’s defaults locks two rows in their leaders’ memory, and commits in one round of Raft. A second one waits for it. ' +
-    'A third stays within one Region, and commits in one phase.',
+    'A transfer with TiDB’s defaults locks two rows with in-memory pessimistic locks and commits in one round of Raft. A second transfer waits for those locks. A third touches only one Region, so it uses one-phase commit.',
   ...SHARED_STORY_FIELDS,
   ...threeRegionSetup(5),
   commands: [
@@ -148,7 +147,7 @@ export const txnFairQueueStory = defineStory({
   title: 'Fair locking on a hot row',
   shows:
     'With fair locking, a released lock goes to the oldest waiting transaction, and the others stay queued. Then eight threads contend ' +
-    'for four rows. “What if?” runs the same workload without fair locking.',
+    'for four rows. Use the “What if?” tool to run the same workload without fair locking.',
   ...SHARED_STORY_FIELDS,
   cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
   workload: [

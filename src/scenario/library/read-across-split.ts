@@ -5,8 +5,7 @@ export const readAcrossSplitStory = scriptedStory({
   id: 'read-across-split',
   title: 'A read that waits while its Region is split',
   shows:
-    'Region 1 is split, and its left half moves away from store 1, which applies slowly. A read on store 1 waits for the apply index. By then the key has ' +
-    'left the Region, so the store must check the Region’s epoch again.',
+    'Region 1 is split, and its left half moves away from store 1, which is slow to apply its log. A read on store 1 waits for the applied index to catch up. By then, the key is no longer in the Region, so the store must check the Region’s epoch again.',
   commands: [
     { at: atSeconds(0.8), do: 'put', key: 'b', value: 'written before' },
     // A leader refuses reads while its own split is unapplied. So let store 2 do the split, and store 1 lead again before it has applied

@@ -7,7 +7,7 @@ export const resolvedTsStory = defineStory({
   id: 'resolved-ts',
   title: 'How the resolved ts works',
   shows:
-    'Why a Region cannot guarantee that it has reported every write up to now, what its resolved ts guarantees instead, and why one slow Region blocks the whole changefeed.',
+    'This scenario shows why a Region cannot guarantee that it has reported every write up to now, what its resolved ts guarantees instead, and why one slow Region blocks the whole changefeed.',
   seed: 5,
   cluster: { ...CDC_CLUSTER, splitKeys: ['h', 'q'] },
   config: CONFIG_WITHOUT_SAFE_INTERVAL,

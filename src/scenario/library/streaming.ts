@@ -340,8 +340,7 @@ export const STREAMING_STORIES: readonly Story[] = [
     id: 'ckpt-query-epoch',
     title: 'Which epoch does a query read?',
     shows:
-      'With partial checkpoints, each view has its own epoch, so a query must choose one. The same join of a fresh view and a stale view ' +
-      'runs under several policies. The result is consistent but old, fresh but wrong, or delayed. Each result shows which epoch it ' +
+      'With partial checkpoints, each view has its own epoch, so a query must choose one. This scenario joins a fresh view with a stale view under several query policies. Depending on the policy, the result is consistent but old, fresh but wrong, or delayed. Each result shows which epoch it ' +
       'read, and why.',
     untilUs: seconds(25),
     commands: [
@@ -513,8 +512,7 @@ export const STREAMING_STORIES: readonly Story[] = [
       id: 'nemesis-streaming',
       title: 'Playground: four checkpoint scopes',
       shows:
-        'Four streaming clusters, one for each checkpoint scope, read one changefeed. Sweep it with --nemesis: each seed creates, drops, slows and queries views, and ' +
-        'fails actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
+        'Four streaming clusters, one for each checkpoint scope, read one changefeed. When you run raftide sweep with --nemesis, each seed creates, drops, slows down and queries views. It also injects failures into actors, uploads, commits, links and processes. Then every view must catch up, unless its log was truncated.',
       untilUs: seconds(16),
       cluster: { captures: [{ az: 'az-3' }] },
       workload: [{ ...SLOW_TRANSFERS, accounts: 5, thinkUs: 300 * US_PER_MS }],

@@ -7,7 +7,7 @@ export const stuckQuorumStory = defineStory({
   id: 'stuck-quorum',
   title: 'Writes commit, but the resolved ts is stuck',
   shows:
-    'An open issue in TiKV. Region 1 gets a fourth replica while store 2 cannot apply its log, so store 2 stays at the old epoch. ' +
+    'This scenario reproduces an open TiKV issue. Region 1 gets a fourth replica while store 2 cannot apply its log, so store 2 stays at the old epoch. ' +
     'Store 3 does not respond to CheckLeader. Writes still commit on three of four replicas, but only stores 1 and 4 confirm the ' +
     'leader, so the resolved ts is stuck. The only symptom is the lag. Transferring the leader to store 3 fixes it.',
   seed: 11,

@@ -8,7 +8,7 @@ export const twoChangefeedsStory = defineStory({
   title: 'Two changefeeds on one Region',
   shows:
     'Two changefeeds subscribe to the same Region and scan slowly. The second is paused before its scan ends, and the store must keep observing the Region ' +
-    'for the first. Older TiKV versions stopped for both: the first changefeed lost every later change while its resolved ts kept advancing.',
+    'for the first. Older TiKV versions stopped observing it for both: the first changefeed lost every later change while its resolved ts kept advancing.',
   seed: 15,
   cluster: {
     ...CDC_CLUSTER,

@@ -58,7 +58,7 @@ export const READ_RULES: readonly RuleSpec[] = rulesNeedingFeature(
   ),
   defineRule(
     'R-SAFE-TS-MERGE-MIN',
-    'A merged Region takes the lower safe ts of the two.',
+    'After a merge, the Region’s safe ts is the lower of the two original Regions’ safe ts values.',
     SAFE_TS,
     'tikv#10215',
     'reads-through-merge',

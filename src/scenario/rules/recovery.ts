@@ -11,7 +11,7 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
     'syncpoints',
     defineRule(
       'R-SYNCPOINT-KEEP',
-      'An owner that reaches the same syncpoint again keeps the existing row (INSERT IGNORE).',
+      'If an owner reaches the same syncpoint twice, it keeps the existing syncpoint record (INSERT IGNORE).',
       [POINT],
       'tiflow: cdc/syncpointstore/mysql_syncpoint_store.go',
       'dr-syncpoint-race',
@@ -56,7 +56,7 @@ export const RECOVERY_RULES: readonly RuleSpec[] = [
     ),
     defineRule(
       'R-REDO-APPLY-ALL',
-      'Redo apply reads every file with rows after the checkpoint, even if some of them are after the resolved ts.',
+      'Redo apply reads every file with rows after the checkpoint, even if some of those rows are after the resolved ts.',
       [POINT],
       'tiflow#8318',
     ),

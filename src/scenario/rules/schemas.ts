@@ -5,7 +5,7 @@ import type { RuleSpec } from './rule.ts';
 export const SCHEMA_RULES: readonly RuleSpec[] = [
   defineRule(
     'R-DDL-BARRIER',
-    'A row is not written downstream until every earlier schema change of its table has been.',
+    'A row is not written downstream until all earlier schema changes to its table have been executed there.',
     ['ddl-order'],
     'tiflow: cdc/owner/ddl_manager.go',
     'ddl-index-stops-checkpoint',

@@ -21,14 +21,14 @@ export const STREAM_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-STREAM-CURSOR',
-    'A table commits its position in the changefeed together with its rows.',
+    'A streaming source table commits its changefeed offset atomically with its rows.',
     ['stream-one-epoch'],
     CHECKPOINTS,
     'ckpt-upload-fails',
   ),
   defineRule(
     'R-STREAM-DRAIN',
-    'Meta waits for a commit in progress to finish before it restarts the views in that commit.',
+    'The meta node waits for an in-progress checkpoint commit to finish before it restarts the views involved.',
     ['stream-epoch-order'],
     'risingwave: src/meta/src/barrier/worker.rs',
     'ckpt-view-fails',
@@ -42,7 +42,7 @@ export const STREAM_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-STREAM-PIN-LOG',
-    'Meta keeps a view’s log until every view in the same database that reads it has committed that part.',
+    'The meta node retains each epoch of a view’s change log until all of its downstream views in the same database have committed that epoch.',
     ['stream-log-kept'],
     PARTIAL_CHECKPOINT_ISSUE,
     'ckpt-backfill',

@@ -130,14 +130,14 @@ export const TXN_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-FAIR-FRESH-TS',
-    'A statement that got its lock with a conflict is repeated with a fresh for-update ts.',
+    'A statement that acquired its lock despite a write conflict is retried with a fresh for-update ts.',
     [SNAPSHOT, 'old-value'],
     'client-go: txnkv/transaction/txn.go (LockedWithConflictTS)',
     'txn-fair-queue',
   ),
   defineRule(
     'R-FAIR-SAME-LOCK',
-    'A prewrite fails (PessimisticLockNotFound) if a fair lock has a different for-update ts from the one that its client was told: a delayed request has taken it again.',
+    'A prewrite fails (PessimisticLockNotFound) if a fair lock has a different for-update ts than the client expects, which means that a delayed request has reacquired the lock.',
     [SNAPSHOT, BANK_SUM_CHECK],
     'tikv: src/storage/txn/actions/prewrite.rs (expected_for_update_ts)',
   ),

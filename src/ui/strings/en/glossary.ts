@@ -3,8 +3,8 @@ import type { TermId } from '../terms.ts';
 /** The English definition of each glossary term. */
 export const meanings: Readonly<Record<TermId, string>> = {
   raft: 'A consensus protocol. The replicas of a group elect a leader, which replicates its log to the others, so that all apply the same writes in the same order. The group is available as long as a majority of its replicas are.',
-  tikv: 'A distributed key-value store. It divides its keys into Regions, and replicates each Region with Raft.',
-  tidb: 'A distributed SQL database. It keeps its rows in TiKV, and is the client that runs transactions there.',
+  tikv: 'A distributed key-value store. It divides its keys into Regions and replicates each Region with Raft.',
+  tidb: 'A distributed SQL database. It stores its rows in TiKV and acts as the client for TiKV transactions.',
   ticdc:
     'The tool that replicates TiDB’s changes to another database, a message queue or storage. It reads them from TiKV.',
   mvcc: 'Multi-version concurrency control. A write adds a version with a timestamp instead of replacing the value, so that a read can see the data as of any recent timestamp.',
@@ -33,7 +33,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   applied:
     'The log entry has been executed on this peer’s data. Each store applies committed entries at its own pace, so replicas can be at different positions.',
   persisted:
-    'Written to this peer’s disk. Anything that is not yet persisted is lost in a crash, and must not be acknowledged.',
+    'Written to this peer’s disk. Anything that is not yet persisted is lost in a crash and must not be acknowledged.',
   progress:
     'What a leader tracks for each follower: the last entry known to be replicated (match), the next entry to send, and whether the follower is being probed, receiving a stream of entries, or receiving a snapshot.',
   match:
@@ -72,7 +72,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   fsync:
     'The call that makes written data survive a crash. Entries that arrive during one fsync are batched into the next.',
   'max-ts':
-    'With hybrid clocks, the largest timestamp written to a Region: a new leader moves its clock past it. For async commit, the largest timestamp at which a store has been read.',
+    'With hybrid clocks, the largest timestamp written to a Region: a new leader moves its clock past it. For async commit, the largest read timestamp that a store has served.',
   'clock-skew':
     'How far a process’s wall clock is off, and how fast it drifts. Leases and TTLs depend on clocks; timestamps from PD do not.',
   ts: 'A 64-bit number: milliseconds in the upper 46 bits, and a counter in the lower 18. Shown here as milliseconds · counter.',
@@ -94,17 +94,18 @@ export const meanings: Readonly<Record<TermId, string>> = {
     'TiKV’s non-transactional key-value API. With API V2, each version has a timestamp, which makes change data capture possible.',
   'memory-lock':
     'A lock in the leader’s memory, held from before a write gets its timestamp until the write is applied. The resolved ts cannot pass it, so no write appears below a published resolved ts.',
-  latch: 'Serializes commands on the same keys inside one store, before they are proposed.',
+  latch:
+    'An in-memory lock that serializes commands on the same keys within one store before they are proposed.',
   percolator:
     'The protocol for transactions across Regions. It locks every key (prewrite), commits the primary key, which decides the outcome, and then commits the other keys.',
   primary:
-    'The key whose lock decides whether a transaction commits. A request that runs into one of the transaction’s other locks checks its status there. In a table, the primary key identifies a row.',
+    'The key whose lock decides whether a transaction commits. A request that runs into one of the transaction’s other locks checks the transaction’s status on the primary. In a table, the primary key identifies a row.',
   'start-ts':
     'A transaction reads as of its start ts; its writes are visible from its commit ts on. Both come from PD.',
   'async-commit':
     'A transaction is acknowledged as soon as all its locks are written. Its commit ts is computed from the timestamps stored in those locks.',
   'one-pc':
-    'A transaction whose keys fit in one batch for one Region commits in a single request. It writes no lock, and takes one round of Raft.',
+    'A transaction whose keys fit in one batch for one Region commits in a single request. It does not write locks and takes only one round of Raft.',
   'pessimistic-lock':
     'A lock that a statement takes before the commit. It blocks other writers, but not reads or the resolved ts, and is usually kept only in the leader’s memory.',
   'for-update-ts':
@@ -114,7 +115,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   endpoint:
     'The worker in a store that serves CDC subscriptions. It processes all events in order, from a single queue.',
   'observe-id':
-    'Identifies one period during which a store observes a Region’s changes. Events that carry an older ID are dropped.',
+    'An ID for one continuous period during which a store observes a Region’s changes. Events that carry an older ID are dropped.',
   'incremental-scan':
     'The first step of a subscription: reading everything in the Region that is newer than the subscription’s start. New changes are sent during the scan, but no resolved ts is sent until it finishes.',
   initialized:
@@ -128,7 +129,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   'stale-read':
     'A read at a timestamp in the past. Any replica whose safe ts has reached that timestamp serves it locally. Other replicas return DataIsNotReady, and the client retries on the leader.',
   'follower-read':
-    'A read of the latest data from a follower. The follower asks the leader for its commit index, and responds once it has applied the log up to that index.',
+    'A read of the latest data from a follower. The follower asks the leader for its commit index and responds once it has applied the log up to that index.',
   capture:
     'A TiCDC process. It subscribes to changes, sorts them and writes them downstream. It registers in etcd with a lease. If the lease expires, it rejoins with a new ID.',
   owner:
@@ -143,7 +144,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   'schema-change':
     'A statement (DDL) that changes a table’s definition, such as ADD COLUMN or TRUNCATE. The upstream commits it as a row in the DDL job table. The downstream must receive it in the same order relative to the table’s rows.',
   puller:
-    'The component of a capture that subscribes to the Regions of a span, and resubscribes when they split, merge or move.',
+    'The component of a capture that subscribes to the Regions of a span and resubscribes when they split, merge or move.',
   frontier:
     'The minimum resolved ts over all keys of a span. It cannot advance while any part of the span has no subscription.',
   watermark:
@@ -168,7 +169,7 @@ export const meanings: Readonly<Record<TermId, string>> = {
   revision:
     'A number that increases with every change in etcd. The revision of an election is used to fence off earlier leaders.',
   invariant:
-    'A property that must hold at all times. A check reads every event of the run, and reports the first one that violates it.',
+    'A property that must hold at all times. A check reads every event in the run and reports the first one that violates its invariant.',
   liveness:
     'The property that the system eventually makes progress. If nothing advances for a long time, the check reports what is blocking it.',
   history:
@@ -178,11 +179,11 @@ export const meanings: Readonly<Record<TermId, string>> = {
   keyframe:
     'A copy of the whole simulated state. To go back in time, Raftide restores the latest keyframe before that time and replays from there, comparing every record.',
   flashback:
-    'A recovery method that returns the downstream cluster to a syncpoint inside its stores. Every Region stops serving, and writes its old values as new versions. GC must not have passed that syncpoint.',
+    'A recovery method that rolls the downstream cluster back to a syncpoint in place. Each Region stops serving requests while it rewrites its old values as new MVCC versions. GC must not have passed that syncpoint.',
   switchover:
     'A planned move of the application to the downstream cluster. Writes stop until the changefeed has delivered them all, so nothing is lost.',
   deadlock:
-    'Transactions that wait for each other’s locks in a cycle, so that none can proceed. A detector finds the cycle, and fails the request that closes it.',
+    'Transactions that wait for each other’s locks in a cycle, so that none can proceed. A detector finds the cycle and fails the request that closes it.',
   tide: 'The part of the cluster diagram that shows each Region’s resolved ts as a water level. A lower level means an older resolved ts. A write is drawn hollow until the resolved ts passes it.',
   p99: 'The 99th percentile: the value that 99 of 100 measurements do not exceed. It shows the slow requests that a median hides.',
   'materialized-view':
@@ -190,5 +191,5 @@ export const meanings: Readonly<Record<TermId, string>> = {
   barrier:
     'In a changefeed: a timestamp that rows may not pass yet, such as that of a pending schema change. In materialized views: a marker that flows with the rows and ends an epoch. Once it has passed through all views of a graph, their state can be committed.',
   'partial-checkpoint':
-    'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow view delays fewer of the others.',
+    'A commit of some materialized views without the others. Each view has its own committed epoch, so a slow view blocks fewer other views.',
 };

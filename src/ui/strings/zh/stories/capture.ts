@@ -4,7 +4,7 @@ const PLACED_IN_C = 'span 是随机分配的，脚本先确保中间的 span 在
 
 export const CAPTURE_STORIES_ZH = {
   'capture-joins': {
-    english: '61726659',
+    english: 'de57c53e',
     title: 'capture 扩容与宕机',
     shows:
       '从单节点开始演示高可用。第一个 capture 成为 owner 并同步 6 张表，随后两个节点加入分担。之后一个 capture 和 owner 先后宕机，其余节点每次都从 checkpoint 接管。',
@@ -140,7 +140,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'two-feeds': {
-    english: '77bfa090',
+    english: 'f7b2f70e',
     title: '两个 changefeed 订阅同一 Region',
     shows:
       '两个 changefeed 订阅同一 Region，扫描都很慢。第二个在扫描途中暂停，store 必须继续为第一个监听变更。旧版 TiKV 会把两者一起停掉，导致第一个丢失后续变更，resolved ts 却照常推进。',
@@ -188,7 +188,7 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'stuck-quorum': {
-    english: 'b850810d',
+    english: '15c9a454',
     title: '写入正常，resolved ts 却卡住',
     shows:
       '这是 TiKV 尚未解决的问题。Region 1 增加第 4 个副本时，store 2 无法 apply，停留在旧 epoch，store 3 又不响应 CheckLeader。写入仍能在 3 个副本上提交，但只有 store 1 和 4 确认 leader，resolved ts 因此卡住，只能从同步延迟上看出来。把 leader 迁到 store 3 即可恢复。',

@@ -30,7 +30,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-undo': {
-    english: 'b843a495',
+    english: 'b5e1fe0e',
     title: 'Undo：回滚到 syncpoint',
     shows:
       '上游丢失后，恢复工具读取下游自最后一个 syncpoint 以来的变更，并写回旧值。这是 TiCDC 的一项提案（tiflow#2352），最终没有实现。',
@@ -109,7 +109,7 @@ export const DISASTER_STORIES_ZH = {
     },
   },
   'dr-switchover': {
-    english: '476d48',
+    english: 'ec5253e6',
     title: '计划内主备切换',
     shows:
       '两个集群都正常时的切换演练：停写、等待 checkpoint 追平、建立反向同步、切换应用。不丢数据，代价是短暂停服。',

@@ -56,7 +56,7 @@ export const FIRST_STORIES_ZH = {
     },
   },
   'resolved-ts': {
-    english: '6a1d8849',
+    english: 'a3b4f40f',
     title: 'resolved ts 的工作原理',
     shows:
       '为什么 Region 无法保证截至当前的数据都已完整？resolved ts 保证的是什么？为什么一个慢 Region 会拖住整个 changefeed？',

@@ -52,7 +52,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   balance: {
-    english: '8a04bab9',
+    english: 'edea1fb5',
     title: '扩容：PD 向新 store 均衡数据',
     shows:
       '6 个 store 中只有 3 个有数据，唯一的 Region 反复分裂。PD 把副本迁往空节点，并保证同一 Region 的副本不在同一可用区。由于只有 6 个 Region，差距很快落入容忍范围，最终分布并不均匀，也不会触发 leader 均衡。',
@@ -89,7 +89,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-generations': {
-    english: '5b2ff1a2',
+    english: 'ebaad7bd',
     title: '慢副本遇上合并重试',
     shows:
       '第一次合并回滚后写入恢复，第二次合并成功时，store 3 的副本还停在第一次。该副本不能把两次 PrepareMerge 混淆，否则会丢失其间的写入。',
@@ -102,7 +102,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-rollback-minority': {
-    english: 'a2e618e7',
+    english: 'c8e74849',
     title: '回滚合并需要多数派同意',
     shows:
       '只有一个 store apply 了合并。随后，源 Region leader 所在 store 上的目标副本被移除，在该节点看来目标已不存在。但不能仅凭一个 store 的判断回滚合并。',
@@ -186,7 +186,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'read-across-split': {
-    english: '69d5586e',
+    english: 'ea000bb6',
     title: '读请求等待期间 Region 分裂',
     shows:
       'Region 1 分裂，左半部分迁离 apply 较慢的 store 1。一个读请求在 store 1 上等待 apply，等到时 key 已不属于该 Region，因此必须再次检查 epoch。',
@@ -211,7 +211,7 @@ export const REGION_STORIES_ZH = {
     },
   },
   'old-term-entry': {
-    english: '8d0edc58',
+    english: '6af5b88',
     title: 'Raft 论文图 8：旧任期的日志',
     shows:
       '用 3 个 store 重现 Raft 论文的图 8。store 1 再次当选，把旧任期的日志复制给 store 2，达到多数派。但 store 3 在同一位置有任期更大的日志，仍可能当选并将其覆盖。因此 leader 只能按副本数提交本任期的日志（R-COMMIT-OWN-TERM）。这里每条消息只带一条日志，且逐条发送。',

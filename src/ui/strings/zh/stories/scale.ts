@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const SCALE_STORIES_ZH = {
   large: {
-    english: 'bed487fc',
+    english: '49347e00',
     title: '9 个 store，100 个 Region',
     shows:
       '300 个副本分布在 3 个可用区。随后终止一个 store，该节点上三分之一的副本是 leader，对应的 follower 会在其他节点发起选举。',
@@ -13,7 +13,7 @@ export const SCALE_STORIES_ZH = {
     },
   },
   huge: {
-    english: '1b44dd56',
+    english: '53f3d562',
     title: '30 个 store，1000 个 Region',
     shows:
       '共 3000 个副本。空闲的 Region 进入静默状态，leader 停发心跳，follower 停止选举计时，直到有写入或 store 故障才被唤醒。',

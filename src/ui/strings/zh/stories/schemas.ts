@@ -31,7 +31,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-behind-index': {
-    english: 'e37a5766',
+    english: '20b189d7',
     title: '排在加索引之后的 DDL',
     shows:
       'TiDB 建索引需要 26 秒，changefeed 等 10 秒后就继续同步，但同一张表的下一条 DDL 必须等索引建完。若立即发送，会在 TiDB 的队列中超时，且每次重试都会重复入队。',
@@ -58,7 +58,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-job-lock': {
-    english: '8161162d',
+    english: '88ee0dc',
     title: '没有 DDL 在执行，所有表却都卡住',
     shows:
       'TiDB 提交 DDL 时断连，在 DDL job 表中留下一把锁。该位置可能有 DDL 提交，任何表都不能越过，因此下游虽然空闲，同步却全部停滞。',
@@ -109,7 +109,7 @@ export const SCHEMA_STORIES_ZH = {
     },
   },
   'ddl-column-first': {
-    english: 'c08c99cc',
+    english: '831efcb0',
     title: '新列比 DDL 先到',
     shows:
       'Canal-JSON 只把 DDL 写入分区 0，其他分区的消费者可能先遇到新列，必须能够处理。加列之前写入的行按默认值读取。',

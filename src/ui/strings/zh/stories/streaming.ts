@@ -92,7 +92,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-query-epoch': {
-    english: '7d8bc84',
+    english: 'fe34e9ff',
     title: '查询读哪个 epoch',
     shows:
       '使用部分 checkpoint 时，各视图的 epoch 不同，查询必须做出选择。对一快一慢两个视图执行同一个 join，不同策略下的结果或一致但陈旧，或最新但错误，或需要等待。每个结果都会注明所读的 epoch 及原因。',
@@ -133,7 +133,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'nemesis-streaming': {
-    english: '51eb5bba',
+    english: 'd31cf4c4',
     title: '演练场：四种 checkpoint 粒度',
     shows:
       '4 个流处理集群各用一种 checkpoint 粒度，消费同一个 changefeed。用 sweep --nemesis 运行时，会随机创建、删除、减慢和查询视图，并让 actor、上传、提交、链路和进程出错。除非日志已被清理，所有视图最终都必须追上进度。',

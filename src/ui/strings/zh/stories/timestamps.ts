@@ -82,7 +82,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h6-merge-on-one-store': {
-    english: 'dfa85bc0',
+    english: '16b15389',
     title: '合并 leader 在同一 store 的两个 Region',
     shows:
       '这是“合并时不刷新缓存”的对照实验。Region 1 的 leader 先迁到 store 2，此时已刷新过缓存，因此即使关闭 R-FLUSH-MERGE 也不会出错。',

@@ -2,7 +2,7 @@ import type { StoryTranslations } from './words.ts';
 
 export const TROUBLE_STORIES_ZH = {
   'nemesis-tikv': {
-    english: 'aaf75ab2',
+    english: '256b948',
     title: '演练场：TiKV 与 CDC',
     shows:
       '在 4 个 store 上运行 RawKV 操作和事务。用 sweep --nemesis 运行时，每个种子都会随机注入分裂、合并、迁移、宕机、断网和卡顿，再全部恢复。最终上下游必须一致，总额不变。下游会拒绝租约失效的 capture（R-FENCE）；TiKV-CDC 没有这条规则，在某些种子下会出错。',

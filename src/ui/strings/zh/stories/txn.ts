@@ -15,7 +15,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-follow': {
-    english: 'a9c48f24',
+    english: '553a6e2f',
     title: '一个事务：从 BEGIN 到 MySQL',
     shows:
       '按 TiDB 的默认配置，转账在 leader 内存中锁住两行，经一轮 Raft 即可提交。第二笔转账需要等锁，第三笔只涉及一个 Region，使用一阶段提交。',
@@ -64,7 +64,7 @@ export const TXN_STORIES_ZH = {
     },
   },
   'txn-fair-queue': {
-    english: '6bea62ab',
+    english: '13c84c20',
     title: '热点行上的公平锁',
     shows:
       '开启公平锁后，锁释放时直接交给最早开始的等待事务，其余事务继续排队。随后八个线程争抢四行。可在“如果……？”中查看关闭公平锁的结果。',

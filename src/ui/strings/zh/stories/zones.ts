@@ -94,7 +94,7 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-trouble': {
-    english: 'b59dfb4a',
+    english: 'b687035e',
     title: '演练场：Follower Replication',
     shows:
       '3 个可用区共 5 个 voter 和 1 个 learner。日志保留得很少，宕机过的副本需要从同区获取快照。用 sweep --nemesis 运行时，agent 会宕机、被隔离或被标错 label，最终所有副本的日志和数据必须一致。',
