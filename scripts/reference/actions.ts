@@ -74,7 +74,7 @@ export function actionsPage(): string {
   ]);
   return page(
     'Actions',
-    'All actions that can be applied to a run: from the page, with `--do`, or in the `commands` of a [scenario](scenario.md).',
+    'This page lists all actions that you can apply to a run from the page, with `--do`, or in the `commands` of a [scenario](scenario.md).',
     [
       'As text, an action is written as its name followed by its parameters. `--do` takes the time first:',
       fenced('sh', "raftide run first-light --do 'at=5s kill process=store-1'"),

@@ -32,7 +32,7 @@ export function commandsPage(): string {
   const overview = COMMANDS.map(({ name, summary }) => [linkTo('', name), prose(summary)]);
   return page(
     'Command line',
-    'Every command of `raftide`, with its arguments and flags. In a checkout, write `npm run -s raftide --` in place of `raftide`.',
+    'This page lists every command of `raftide`, with its arguments and flags. In a checkout, write `npm run -s raftide --` in place of `raftide`.',
     [
       table(
         ['command', 'what it does'],
@@ -45,7 +45,7 @@ export function commandsPage(): string {
       'The exit code is 0 on success; 1 when a check was violated, a comparison failed or a sweep checked nothing; and 2 for bad ' +
         'input or output that cannot be written. [The outcome of a run](outcome.md) explains the results.',
       '## Common flags',
-      'Each command below lists those that it takes.',
+      'Each command below lists the common flags that it accepts.',
       table(['flag', 'meaning'], [...COMMON_FLAGS.values()]),
       ...COMMANDS.flatMap(commandSection),
       '## `help`',

@@ -12,8 +12,8 @@ export function keysPage(): string {
     const key = TOOL_SHORTCUT_KEYS[id];
     return key === undefined ? [] : [[isWhatIf(id) ? `${whatIf} ${names[id]}` : names[id], code(key)]];
   });
-  return page('Keys', `The keyboard shortcuts of the page. ${intro}`, [
-    'On a Mac, `Ctrl` means `⌘`. Text fields, menus and dialogs keep their own keys.',
+  return page('Keys', `This page lists Raftide’s keyboard shortcuts. ${intro}`, [
+    'On a Mac, `Ctrl` means `⌘`. Text fields, menus and dialogs keep their usual key bindings.',
     table(
       ['key', 'what it does'],
       KEYBOARD_SHORTCUTS.map(([keys, what]) => [codes(keys), prose(words[what])]),

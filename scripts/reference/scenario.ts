@@ -20,7 +20,7 @@ export function scenarioPage(): string {
   const kinds = on.flatMap(({ properties }) => properties?.['kind']?.enum ?? []);
   return page(
     'Scenario fields',
-    'Every field of a scenario document, with its meaning, its allowed values and its default. ' +
+    'This page lists every field of a scenario document, with its meaning, its allowed values and its default. ' +
       '[Documents](documents.md) describes the format in general.',
     [
       `Write a time with its unit (\`"300ms"\`) or in microseconds, and a size as a number of bytes. Where a table says _name_, give ` +

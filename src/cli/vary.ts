@@ -42,7 +42,7 @@ export const VARY_COMMAND: CliCommand = {
       value: 'PATH=V1,V2,…',
       repeats: true,
       about:
-        'Give a field, named as for --set, 2 to 12 values. Further lists move with it, or hold a single value.',
+        'Give a field, named as for --set, 2 to 12 values. Additional lists vary in step with the first, or set a single value for all runs.',
     },
     '--against': {
       value: 'FLAGS',

@@ -4,7 +4,7 @@ import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { Ts } from './ts.ts';
 
-/** A table that exists from the start of a scenario. */
+/** These fields describe a table that exists from the start of the run. */
 export interface TableSpec {
   /** The table's name without its database, which is always `bank`. */
   readonly name: string;

@@ -26,11 +26,11 @@ export interface RawKvCdcDelaySources {
 
 export type PdSchedulerName = (typeof PD_SCHEDULERS)[number];
 
-/** The protocol rules that differ from their default. All are listed under docs/reference/rules.md. */
+/** These fields list the safety rules that differ from their defaults. All are listed under docs/reference/rules.md. */
 export interface RuleSet {
-  /** The ids of the protocol rules that are switched off in this run. */
+  /** The IDs of the safety rules that are disabled in this run. */
   readonly off: readonly string[];
-  /** The ids of protocol rules that the real systems lack, and that are switched on in this run. Absent: none. */
+  /** The IDs of safety rules that the real systems lack but that are enabled in this run. Absent: none. */
   readonly on?: readonly string[];
 }
 

@@ -110,7 +110,7 @@ export function readSyncpoint(value: string): SyncpointPair | null {
     : { primaryTs: Number(primaryTs) as Ts, secondaryTs: Number(secondaryTs) as Ts };
 }
 
-/** How a changefeed keeps a redo log. */
+/** These fields configure a changefeed's redo log. */
 export interface RedoSpec {
   /** How often changes are written to the log (TiCDC: `consistent.flush-interval`). */
   readonly flushUs: number;

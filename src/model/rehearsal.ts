@@ -1,6 +1,6 @@
 import type { SimTime } from './time.ts';
 
-/** A document's description of the cluster change that it rehearses (docs/guides/your-cluster.md#plan-a-change). */
+/** These fields describe the cluster change that a dry run simulates (docs/guides/your-cluster.md#plan-a-change). */
 export interface RehearsalSpec {
   /** How many seconds in the real cluster one second of the run stands for. */
   readonly speedup: number;

@@ -16,7 +16,7 @@ export const DIFFERENCES: readonly Difference[] = [
     figures: ['ticdc-pd-kill.peakLag', 'ticdc-pd-kill.usualAfter'],
     shown: { what: 'PD’s leader is killed under TiCDC: peak lag', today: [13, 17], unit: 's' },
     reason:
-      'The real stores turned to the new leader only after 19 to 23 s. They probably look for it only when a request fails, and the cluster was quiet.',
+      'The real stores switched to the new PD leader only after 19 to 23 s. They probably look for it only when a request fails, and the cluster was idle.',
   },
   {
     figures: [
@@ -42,7 +42,7 @@ export const DIFFERENCES: readonly Difference[] = [
     ],
     shown: { what: 'A zone is cut off for 30 s: peak lag', today: [30, 39], unit: 's' },
     reason:
-      'A silent member of PD stalls each owner for up to 20 s in TiCDC, and here. TiKV-CDC waits up to 30 s, and its capture then often exits.',
+      'An unresponsive PD member blocks each owner for up to 20 s, in both TiCDC and Raftide. TiKV-CDC waits up to 30 s, and its capture then often exits.',
   },
   {
     figures: [
@@ -55,25 +55,25 @@ export const DIFFERENCES: readonly Difference[] = [
     ],
     shown: { what: 'PD’s leader is killed: peak lag', today: [19, 21], unit: 's' },
     reason:
-      'A capture of TiKV-CDC loses its session, and often exits, through an error of etcd that TiCDC 8.5 retries.',
+      'An etcd error that TiCDC 8.5 would retry makes a TiKV-CDC capture lose its session and often exit.',
   },
   {
     figures: ['pd-stop.checkpointStall', 'pd-stop.worstLag', 'pd-stop.storeResolvedWorstAge'],
     shown: { what: 'PD’s leader is frozen: stall of the checkpoint', today: [28, 30], unit: 's' },
     reason:
-      'Both captures of TiKV-CDC lost their session, and began anew. Here one stays, and as the new owner it waits for the frozen member, as TiCDC’s source says. No real TiCDC was tried.',
+      'Both TiKV-CDC captures lost their sessions and restarted. In Raftide, one keeps its session, becomes the owner and blocks on the frozen member, following TiCDC’s source code. This was not tested with a real TiCDC.',
   },
   {
     figures: ['all-pd-down.caughtUpAfter'],
     shown: { what: 'All of PD restarts: time to catch up', today: [5, 7], unit: 's' },
     reason:
-      'After 28 s, PD knew the leaders of at most 2 of 10 Regions, so the changefeed could not subscribe. Why is not known.',
+      'After 28 s, PD knew the leaders of at most 2 of 10 Regions, so the changefeed could not subscribe. The cause is unknown.',
   },
   {
     figures: ['downstream-cut.caughtUpAfter', 'downstream-cut.worstLag', 'downstream-cut.leavesNormalAfter'],
     shown: { what: 'The downstream cluster is cut off for 50 s: time to catch up', today: [1, 2], unit: 's' },
     reason:
-      'The real changefeed stays `normal`, where Raftide’s turns `pending`. Its tries probably wait for a connection, which client-go does not count towards its 40 s.',
+      'The real changefeed stays `normal`, while Raftide’s becomes `pending`. The real retries probably block while connecting, which client-go does not count toward its 40 s retry budget.',
   },
   {
     figures: ['owner-term.keyGoneAfter'],
@@ -109,7 +109,7 @@ export const DIFFERENCES: readonly Difference[] = [
     figures: ['idle.checkpointLag', 'pause-resume.caughtUpAfter', 'store-term.worstLag'],
     shown: { what: 'No writes: median lag', today: [6.8], unit: 's' },
     reason:
-      'Raftide’s stores run their resolved-ts rounds in step, which explains 0.3 s. The rest is not known.',
+      'Raftide’s stores run their resolved-ts rounds in lockstep, which explains 0.3 s. The rest is unexplained.',
   },
   {
     figures: ['zone-8s.worstLag', 'zone-8s.checkpointAgainAfter', 'out-of-store.worstLag'],
@@ -120,7 +120,7 @@ export const DIFFERENCES: readonly Difference[] = [
     figures: ['store-pair.checkpointStall'],
     shown: { what: 'Two stores are cut from each other: stall of the checkpoint', today: [1], unit: 's' },
     reason:
-      'For up to a minute, TiKV still awaits a quorum for Regions that it no longer leads (`progresses` in `tikv: components/resolved_ts/src/advance.rs`). This looks like a bug, and has not been reported.',
+      'For up to a minute, TiKV keeps waiting for a quorum for Regions whose leadership it has lost (`progresses` in `tikv: components/resolved_ts/src/advance.rs`). This looks like a bug, and has not been reported.',
   },
   {
     figures: [
@@ -131,13 +131,13 @@ export const DIFFERENCES: readonly Difference[] = [
     ],
     shown: { what: 'A zone is cut off for 2 s: pause of writes', today: [2], unit: 's' },
     reason:
-      'Real connections return later, probably through backoff: a client’s after 4 to 5 s, and a capture’s after 7 to 9 s.',
+      'Real connections take longer to recover, probably because of backoff: a client’s after 4 to 5 s, and a capture’s after 7 to 9 s.',
   },
   {
     figures: ['client-from-store.failedWrites', 'client-from-store.outage'],
     shown: { what: 'Only the client is cut from a store: failed writes', today: [0], unit: '' },
     reason:
-      'The real elections came after 33 to 49 s, often too late for the client’s 40 s. Why is not known.',
+      'The real elections came after 33 to 49 s, often too late for the client’s 40 s retry budget. The cause is unknown.',
   },
   {
     figures: [
@@ -148,7 +148,7 @@ export const DIFFERENCES: readonly Difference[] = [
     ],
     shown: { what: 'No majority: time until a read gives up', today: [40], unit: 's' },
     reason:
-      'A call to a dead store waits 5 s on each of client-go’s four connections that was never used. On used ones the figures agree.',
+      'A call to a dead store blocks for 5 s on each of client-go’s four connections that has never been used. With previously used connections, the results agree.',
   },
   {
     figures: ['crowd.locksPerCommit'],
@@ -157,7 +157,8 @@ export const DIFFERENCES: readonly Difference[] = [
       today: [3.9, 4.1],
       unit: '',
     },
-    reason: 'Many real requests waited the store’s whole second, probably in undetected deadlocks.',
+    reason:
+      'Many real requests waited for the store’s full 1 s lock timeout, probably in undetected deadlocks.',
   },
   {
     figures: ['rest.checkpointEvery'],

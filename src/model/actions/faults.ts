@@ -26,7 +26,7 @@ export const FAULT_ACTIONS = {
     source: REFERENCE_SOURCE,
   }),
   reroll: declareAction({
-    words: 'Change every later random draw: latencies, timeouts, and what clients do.',
+    words: 'Reseed all later random choices, including latencies, timeouts and client operations.',
     params: { salt: rangeParam('number', 1, SALT_MAX, 'each number gives a different continuation') },
     says: ({ salt }) => ['do.reroll', salt],
     example: 'reroll salt=1',

@@ -40,7 +40,7 @@ export const REGION_ACTIONS = {
   }),
   addPeer: declareAction({
     words:
-      'Add a replica to a Region. It starts as a learner, and is promoted to voter once it has caught up.',
+      'Add a replica to a Region. It starts as a learner and is promoted to voter once it has caught up.',
     params: { region: REGION, store: param('store', 'the destination store') },
     says: ({ region, store }) => ['do.add-replica', region, store],
     example: 'addPeer region=3 store=4',

@@ -21,7 +21,7 @@ export const RUN_ACTIONS = {
   }),
   setLoad: declareAction({
     words:
-      'Run the workloads at a multiple of their planned rate, with shorter pauses and more threads. The factor replaces the last one, and survives a client restart. Readers and hot Regions keep their own rate.',
+      'Run the workloads at a multiple of their planned rate, with shorter pauses and more threads. The factor replaces any previous factor and survives a client restart. Readers and hot Regions keep their own rate.',
     params: {
       times: rangeParam('number', 0, 100, 'the factor: 1 is the load of the document, and 0 is none'),
     },

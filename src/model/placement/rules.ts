@@ -13,7 +13,7 @@ export interface Isolation {
   readonly isolationLevel?: string;
 }
 
-/** A rule asks for a number of replicas of one role, on stores that meet its constraints (pd: pkg/schedule/placement/rule.go). */
+/** A placement rule requires a number of replicas with a given role on stores that meet its constraints (pd: pkg/schedule/placement/rule.go). */
 export interface PlacementRule extends Isolation {
   /** The rule's group. Absent: `pd`. */
   readonly group?: string;
@@ -27,7 +27,7 @@ export interface PlacementRule extends Isolation {
   readonly startKey?: string;
   /** The user key before which the rule ends. Absent: the end of the key space. */
   readonly endKey?: string;
-  /** The role of the rule's replicas. A `voter` may lead or follow. */
+  /** The role of the rule's replicas. A `voter` can be either the leader or a follower. */
   readonly role: (typeof RULE_ROLES)[number];
   /** How many replicas the rule asks for. */
   readonly count: number;

@@ -2,17 +2,17 @@ import type { Disk } from './score.ts';
 
 export const DISK_GIB_MAX = 1_048_576;
 
-/** A store's disk. How full it is follows from the replicas on it. */
+/** These fields describe a store's disk. Disk usage is computed from the replicas on the store. */
 export interface DiskSpec {
   /** The disk's capacity in MiB. */
   readonly capacityMib: number;
-  /** MiB of files that are not the store's, and that stay when its replicas go. Absent: none. */
+  /** The MiB used by other files, which remain when the store's replicas are removed. Absent: none. */
   readonly otherMib?: number;
-  /** Bytes on disk for each byte that PD counts, whose sizes are before compression. Absent: 1. */
+  /** The compression ratio: bytes on disk per uncompressed byte reported to PD. Absent: 1. */
   readonly ratio?: number;
 }
 
-/** How fast PD may move the replicas of one store (pd-ctl `store limit ID`). */
+/** These fields limit how fast PD may move one store's replicas (pd-ctl `store limit ID`). */
 export interface StoreLimits {
   /** Replicas that may be added to the store per minute. Absent: the limit of all stores. */
   readonly addPeer?: number;

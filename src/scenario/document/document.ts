@@ -22,7 +22,7 @@ export interface ScenarioDoc {
   readonly v: 2;
   /** The scenario's name in reports and links. */
   readonly id: string;
-  /** The story of which this is an edited copy. The page draws the copy with that story's picture. */
+  /** The built-in scenario that this one was edited from. The page uses that scenario's diagram. */
   readonly basedOn?: string;
   /** The title that the page shows. */
   readonly title: string;
@@ -33,28 +33,26 @@ export interface ScenarioDoc {
   /** The zones and servers at the start. */
   readonly cluster: ClusterSpec;
   /**
-   * Settings of the servers. Those that are left out have their production values, except for a few timers that are fast if a related timer
-   * is.
+   * Server settings. Omitted settings take their production values, except for a few timeouts that are shortened if a related timeout is.
    */
   readonly config: SystemConfig;
-  /** Protocol rules that are switched off or on. */
+  /** Safety rules to disable or enable. */
   readonly rules: RuleSet;
-  /** Lowers limits of the servers, such as the size of a chunk. Default: all have their default values. */
+  /** Lowers server limits, such as chunk sizes. Omitted limits keep their default values. */
   readonly limits?: LoweredLimits;
   /** What the clients do. */
   readonly workload: readonly WorkloadSpec[];
   /**
-   * Actions, each with its time `at`, its name `do` and its parameters. They are in ascending order of `at`; those at one
-   * moment run in the order given.
+   * Actions, each with its time `at`, its name `do` and its parameters. They are in ascending order of `at`; commands with the same time run in the order listed.
    */
   readonly commands: readonly ScenarioCommand[];
-  /** Splits, merges or leader transfers that are repeated while writes are in flight, as in the story `rawkv-case-3-1-split`. */
+  /** Splits, merges or leader transfers that are repeated while writes are in flight, as in the `rawkv-case-3-1-split` scenario. */
   readonly churn: readonly RegionChurnSpec[];
   /** Captions that the page shows during the run. */
   readonly beats: readonly CaptionSpec[];
-  /** Marks the run as the rehearsal of a plan for a real cluster: it counts PD's moves, and ends when they are done. */
+  /** Marks the run as a dry run of a plan for a real cluster. The run counts PD's replica moves and ends when they are done. */
   readonly rehearsal?: RehearsalSpec;
-  /** A write that takes longer counts as an outage. Default: 50 ms more than the distances explain. */
+  /** A write that takes longer counts as an outage. Default: 50 ms more than network latency explains. */
   readonly waitsUs?: number;
   /** The run ends at this time at the latest. */
   readonly untilUs: number;
@@ -89,7 +87,7 @@ export interface ClusterSpec {
   };
   /** Voting replicas of each Region. */
   readonly replicas: number;
-  /** The zone that leads the Regions whenever it can. Naming one switches PD's rule checker on. */
+  /** The preferred zone for Region leaders. Setting it enables PD's rule checker. */
   readonly leaderAz?: string;
   /** Where PD may put replicas. */
   readonly placement?: PlacementSpec;
@@ -100,14 +98,12 @@ export interface ClusterSpec {
     /** Each further PD member's zone. */
     readonly otherAzs: readonly string[];
     /**
-     * A priority for each member. Once a minute, a member with a higher one than the leader's takes over. It needs etcd inside
-     * PD.
+     * A priority for each member. Once a minute, a member with a higher priority than the leader takes over. This requires etcd to be embedded in PD.
      */
     readonly priorities?: readonly number[];
   };
   /**
-   * Runs etcd as a process of its own, with one member. With `null` it runs inside PD, a member in each of PD's, as in the real
-   * system.
+   * Runs etcd as a process of its own, with one member. With `null`, an etcd member is embedded in each PD member, as in the real system.
    */
   readonly etcd: {
     /** The zone in which etcd runs. */
@@ -138,21 +134,21 @@ export interface ClusterSpec {
     /** How long the downstream cluster keeps replaced versions; absent: `config.pd.gcLifeTimeUs`, as upstream. */
     readonly gcLifeTimeUs?: number;
   } | null;
-  /** The changefeeds. Each replicates a range of keys to a target. */
+  /** The changefeeds. Each replicates a key range to a downstream system. */
   readonly changefeeds: readonly ChangefeedSpec[];
   /** Streaming databases that read the topics of changefeeds (docs/protocols/streaming.md). */
   readonly streaming?: readonly StreamingSpec[];
   /**
    * Tables besides `accounts`. Only a document with this field has a DDL job table, accepts schema changes, and gives changefeeds a
-   * span per table. It is not inferred from commands, or an action added later would change the past.
+   * span per table. It is not inferred from commands, because adding a command would then change the earlier part of the run.
    */
   readonly tables?: readonly TableSpec[];
 }
 
 export interface ZoneSpec {
-  /** What other fields and actions call the zone. */
+  /** The ID by which other fields and actions refer to the zone. */
   readonly id: string;
-  /** What the page calls the zone. */
+  /** The zone's display name. */
   readonly name: string;
   /**
    * The zone's city, which is also the label `city` of its stores. Default: it shares a city with the zones that are less than 5 ms away.
@@ -170,11 +166,10 @@ export interface ZoneDistance {
 }
 
 /**
- * Without `rules`, PD makes its default rule from `cluster.replicas` and the isolation given here. `locationLabels` is then
- * `zone` unless given.
+ * Without `rules`, PD builds its default rule from `cluster.replicas` and the isolation settings given here. In that case, `locationLabels` defaults to `zone`.
  */
 export interface PlacementSpec extends Isolation {
-  /** All placement rules, the default one included. Giving them switches PD's rule checker on. */
+  /** All placement rules, the default one included. Setting this field enables PD's rule checker. */
   readonly rules?: readonly PlacementRule[];
   /** The groups of rules that have an index, or that override others. */
   readonly groups?: readonly RuleGroup[];
@@ -195,15 +190,15 @@ export interface StoreSpec {
   readonly regionWeight?: number;
   /** Replaces `config.pd.storeLimitPerMinute` for this store. */
   readonly limits?: StoreLimits;
-  /** Whether PD counts the store as down from the start, until its first heartbeat. That comes at once unless a command kills the store. */
+  /** Whether PD counts the store as down from the start, until its first heartbeat. That heartbeat arrives immediately unless a command kills the store. */
   readonly down?: boolean;
-  /** Whether PD is emptying the store from the start. Its limit on removals is then lifted, unless `limits` gives one. */
+  /** Whether the store starts in the Offline state. Its `remove-peer` limit is then lifted, unless `limits` sets one. */
   readonly offline?: boolean;
   /** The store's id in the real cluster from which the document was imported. It has this id in the run too. */
   readonly realId?: number;
 }
 
-/** A Region at the start of the run. Replicas are named by the ids of their stores. */
+/** These fields describe a Region at the start of the run. Replicas are identified by their store IDs. */
 export interface RegionSpec {
   /** The stores that hold the Region's voters. */
   readonly voters: readonly number[];
@@ -211,14 +206,14 @@ export interface RegionSpec {
   readonly learners?: readonly number[];
   /** Replicas that PD believes to be behind, until the leader reports. */
   readonly pending?: readonly number[];
-  /** The stores whose voters of this Region do not respond, although the stores are up. They recover in a run, but not in Layouts. */
+  /** The stores whose voters of this Region do not respond, although the stores are up. They recover in a run, but not in a topology comparison. */
   readonly down?: readonly number[];
   /**
-   * The stores of the outgoing voters during a joint consensus change. A run starts with the change finished; Layouts requires both
+   * The stores of the outgoing voters during a joint consensus change. A run starts with the change finished; a topology comparison requires both
    * majorities.
    */
   readonly outgoing?: readonly number[];
-  /** The voter that campaigns at once; 0: none does before its election timeout. */
+  /** The store of the voter that campaigns immediately; with 0, all voters wait for their election timeouts. */
   readonly leader: number;
   /** The Region's size in MiB. This data counts in heartbeats and snapshots, but cannot be read. */
   readonly mib: number;
@@ -282,11 +277,11 @@ export interface RegionChurnSpec {
   readonly startAtUs: number;
   /** The time between two repetitions. */
   readonly everyUs: number;
-  /** The most repetitions. */
+  /** The maximum number of repetitions. */
   readonly count: number;
 }
 
-/** A caption that is shown at a time, or when an event of the trace happens. */
+/** A caption is shown either at a fixed time or when a given trace event occurs. */
 export interface CaptionSpec {
   /** The caption's name. */
   readonly id: string;
@@ -315,7 +310,7 @@ export interface CaptionSpec {
    * highlighted too.
    */
   readonly points?: string;
-  /** The label of a lesson's button, which plays on to the next caption. */
+  /** The label of a lesson's button, which advances to the next caption. */
   readonly button?: string;
   /** An action that the page offers as a button, written as text, such as `kill process=store-1`. */
   readonly tryNext?: string;

@@ -276,8 +276,7 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
   seed: withDefault(integerSchema(0, Number.MAX_SAFE_INTEGER), DEFAULT_RUN.seed),
   cluster: v.optional(clusterSchema, {}),
   /**
-   * With `fast`, each setting that `config` leaves out has its value on fast timers. The times of commands and workloads are taken as
-   * written. Without this field, the timers are those of production.
+   * With `fast`, settings omitted from `config` default to their shortened timeouts. Command and workload times are not scaled. Without this field, production timeouts are used.
    */
   timers: v.exactOptional(enumSchema(TIMERS_NAMES)),
   config: v.optional(config, {}),
@@ -292,11 +291,10 @@ export const SCENARIO_SCHEMA = strictObjectSchema({
   workload: v.optional(listSchema(workloadSchema, LIMITS.workloads), () => []),
   commands: v.optional(listSchema(command, LIMITS.commands), () => []),
   /**
-   * The indexes of the commands that a visitor of the page added, counted from 0. The page saves them, so that the file opens as its link
-   * does. They do not affect the run.
+   * The indexes of the commands that the user added on the page, counted from 0. The page saves them so that the file opens in the same way as its link. They do not affect the run.
    */
   clicks: v.exactOptional(commandIndexes),
-  /** The `clicks` that the captions already describe. After any other click, the page narrates the run instead of showing captions. */
+  /** The `clicks` that the captions already describe. After any other user action, the page narrates the run instead of showing captions. */
   captioned: v.exactOptional(commandIndexes),
   churn: v.optional(listSchema(churnSchema, LIMITS.churn), () => []),
   beats: v.optional(listSchema(captionSchema, LIMITS.beats), () => []),

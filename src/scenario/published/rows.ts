@@ -195,7 +195,7 @@ const PUBLISHED_ROWS = {
     figure: 'outage',
     range: [16, 59],
     differs:
-      'Milder here, because a partition is detected after 3 s, as in release 8.5. The measurements are of 1.0.',
+      'The outage is shorter in Raftide, which detects a partition after 3 s, like release 8.5. The measurements were taken on release 1.0.',
     setup: OLD_PD_LEASE_SETUP,
     faults: ['fault id=f fault=partition-az az=az-1'],
     seconds: 60,
@@ -245,7 +245,7 @@ const PUBLISHED_ROWS = {
     figure: 'lag',
     range: [6, 15],
     differs:
-      'Worse here whenever a prewrite is left behind: the locks of a pessimistic transaction live for 20 s.',
+      'Lag is higher in Raftide whenever a prewritten lock is left behind, because a pessimistic transaction’s locks have a 20 s TTL.',
     setup: BUSY_PESSIMISTIC_SETUP,
     faults: ['kill process=client-1'],
     seconds: 60,
@@ -271,7 +271,7 @@ const PUBLISHED_ROWS = {
     figure: 'outage',
     range: toleranceRange(7),
     differs:
-      'Worse here. The report does not say how the process was stopped; a graceful stop would avoid etcd’s election timeout.',
+      'Recovery is slower in Raftide. The report does not say how the process was stopped; a graceful stop would avoid etcd’s election timeout.',
     setup: OLD_PD_LEASE_SETUP,
     faults: ['kill process=pd-1'],
     seconds: 40,
@@ -288,7 +288,7 @@ const PUBLISHED_ROWS = {
     figure: 'outage',
     range: [300, 2_880],
     differs:
-      'Milder here: the member hands over as soon as its lease expires. The bugs that kept a real member as leader are not modeled.',
+      'The outage is shorter in Raftide, where the member gives up leadership as soon as its lease expires. The bugs that kept a real member as leader are not modeled.',
     setup: BASIC_THREE_ZONE_SETUP,
     faults: ['fault id=f fault=stall-disk process=pd-1'],
     seconds: 50,
@@ -301,7 +301,8 @@ const PUBLISHED_ROWS = {
     published: 'lag above 10 min for a 10 min partition',
     figure: 'lag',
     range: [600, Infinity],
-    differs: 'Milder here: this is an open TiCDC bug, and its cause is not established.',
+    differs:
+      'Lag is lower in Raftide. The report describes an open TiCDC bug, and its cause is not established.',
     setup: CHANGEFEED_SETUP,
     faults: ['fault id=f fault=cut-link from=pd-1 to=pd-2', 'fault id=g fault=cut-link from=pd-1 to=pd-3'],
     seconds: 70,
@@ -315,7 +316,7 @@ const PUBLISHED_ROWS = {
     figure: 'lag',
     range: toleranceRange(420),
     differs:
-      'Milder here: the store has two Region leaders, not 85,000, and the report was of a bug that 6.5.3 fixed.',
+      'Lag is lower in Raftide, where the store has two Region leaders rather than 85,000. The report also describes a bug that was fixed in 6.5.3.',
     setup: CHANGEFEED_SETUP,
     faults: ['kill process=store-1'],
     seconds: 50,

@@ -12,7 +12,7 @@ import {
 import { threadCountSchema } from './parts.ts';
 import { TIDB_DEFAULTS } from '../../model/txn.ts';
 
-/** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/guides/sweeps.md#client-histories). */
+/** This workload runs transactions that read and append to lists, from which the Elle checker infers the order of versions (docs/guides/sweeps.md#client-histories). */
 export interface AppendWorkload {
   /** The kind of workload. */
   readonly kind: 'append';

@@ -17,8 +17,7 @@ import { endTimeProblem, threadCountSchema, valueBytesSchema } from './parts.ts'
 import type { WorkloadProblem } from './parts.ts';
 
 /**
- * Transactions that move money between accounts, which are records of one table (`t1_r0`, `t1_r1`, …), and others that add all
- * accounts up at one moment.
+ * This workload runs transactions that either transfer money between accounts or sum all balances in a snapshot. The accounts are rows of one table (`t1_r0`, `t1_r1`, …).
  */
 export interface BankWorkload {
   /** The kind of workload. */

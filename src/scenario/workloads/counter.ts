@@ -9,9 +9,7 @@ import {
 import { keyCountSchema, threadCountSchema, valueBytesSchema } from './parts.ts';
 
 /**
- * Each thread has keys of its own. It puts a value v to a key, at once v+1, and then reads the key back. With `pauseBetweenUs`
- * there are two phases: v to every key, a pause for all threads, then v+1 to every key. The story `rawkv-case-2-between` creates its
- * changefeed in that pause.
+ * Each thread has its own keys. It writes a value v to a key, immediately writes v+1, and then reads the key back. With `pauseBetweenUs`, the threads write v to every key, pause, and then write v+1 to every key. The `rawkv-case-2-between` scenario creates its changefeed during that pause.
  */
 export interface CounterWorkload {
   /** The kind of workload. */

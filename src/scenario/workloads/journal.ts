@@ -15,7 +15,7 @@ import {
 } from '../document/schema-parts.ts';
 import { threadCountSchema } from './parts.ts';
 
-/** Transactions that insert, update and delete rows in the tables of `cluster.tables`, and in those created later. */
+/** This workload runs transactions that insert, update and delete rows in the `cluster.tables` tables and in any tables created later. */
 export interface JournalWorkload {
   /** The kind of workload. */
   readonly kind: 'journal';

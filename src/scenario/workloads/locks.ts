@@ -9,7 +9,7 @@ import {
 } from '../document/schema-parts.ts';
 import { threadCountSchema } from './parts.ts';
 
-/** Threads that take and give up locks by compare-and-swap, all in atomic mode. */
+/** Each thread acquires and releases locks using compare-and-swap in atomic mode. */
 export interface LocksWorkload {
   /** The kind of workload. */
   readonly kind: 'locks';

@@ -10,7 +10,7 @@ import {
 import { endTimeProblem, keyCountSchema, threadCountSchema, valueBytesSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
-/** Raw puts, gets and deletes that arrive at random, in an open loop. */
+/** This open-loop workload sends RawKV puts, gets and deletes at random intervals. */
 export interface MixedWorkload {
   /** The kind of workload. */
   readonly kind: 'mixed';

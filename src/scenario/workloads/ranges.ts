@@ -13,7 +13,7 @@ import {
 import { endTimeProblem, threadCountSchema, valueBytesSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
-/** Puts and gets that fall on key ranges by weights, as the flow of a real cluster does. */
+/** This workload distributes puts and gets across weighted key ranges, to mimic a real cluster's traffic. */
 export interface RangesWorkload {
   /** The kind of workload. */
   readonly kind: 'ranges';

@@ -20,7 +20,7 @@ import { endTimeProblem, threadCountSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 import { accountRangeOfReader, firstBankWorkload } from './traits.ts';
 
-/** Reads accounts of the first `bank` workload, from a client process of its own (docs/protocols/reads.md). */
+/** This workload reads the accounts of the first `bank` workload from its own client process (docs/protocols/reads.md). */
 export interface ReadsWorkload extends ReadPolicy {
   /** The kind of workload. */
   readonly kind: 'reads';

@@ -11,7 +11,7 @@ import {
 import { endTimeProblem, threadCountSchema } from './parts.ts';
 import type { WorkloadProblem } from './parts.ts';
 
-/** YCSB's core workloads A, B, C, D and F over one table of records. */
+/** This workload runs one of the YCSB core workloads (A, B, C, D or F) against a single table. */
 export interface YcsbWorkload {
   /** The kind of workload. */
   readonly kind: 'ycsb';
