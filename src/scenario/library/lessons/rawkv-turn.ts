@@ -103,8 +103,8 @@ export const TIMESTAMP_FEEDBACK = defineFeedback(
     ahead:
       'Not yet: **store 2’s clock** has stopped, but it is not behind {top}. Reconnect it, so that PD can transfer the leader away.',
     running:
-      'Store {store} is key a’s leader. Store 2 can reach PD again, so **its clock** is advancing. Disconnect it while store 1 is leader, then write.',
-    led: 'Not yet: key a is in **Region {region}**, whose leader is on store 1, where the clock has not stopped. Can a merge move it to store 2?',
+      'Store {store} is key a’s leader. Store 2 has reconnected, so **its clock** is advancing. Disconnect it while store 1 is leader, then write.',
+    led: 'Not yet: key a is in **Region {region}**, led by store 1, whose clock still advances. Can a merge move it to store 2?',
   },
   (frame, past, records) => {
     const versions = records.flatMap(({ at, event }) =>
