@@ -37,10 +37,10 @@ export interface PublishedRow extends ValidationExperiment {
   /** The release of the real system that the cited publication is about, or the year if it names none. */
   readonly release: string;
   /**
-   * The kind of evidence. `measurement`: somebody saw the value. `bound`: a test met it, or a vendor states it. `behaviour`: it follows
+   * The kind of evidence. `measurement`: somebody saw the value. `bound`: a test met it, or a vendor states it. `behavior`: it follows
    * from what the source describes.
    */
-  readonly kind: 'measurement' | 'bound' | 'behaviour';
+  readonly kind: 'measurement' | 'bound' | 'behavior';
   readonly published: string;
   readonly figure: ValidationMetric;
   /**
@@ -169,7 +169,7 @@ const PUBLISHED_ROWS = {
     title: 'The owner is partitioned from one store for 90 s',
     sources: [['tiflow#8677', 'https://github.com/pingcap/tiflow/issues/8677']],
     release: '2023',
-    kind: 'behaviour',
+    kind: 'behavior',
     published: 'the lag grows throughout: 11 min for a 10 min partition',
     figure: 'lag',
     range: [90, 99],
@@ -204,7 +204,7 @@ const PUBLISHED_ROWS = {
     title: 'A store with 50 Region leaders hangs',
     sources: [['tidb#34906', 'https://github.com/pingcap/tidb/issues/34906']],
     release: '2022',
-    kind: 'behaviour',
+    kind: 'behavior',
     published: 'one timeout, not one for each Region, since the fix',
     figure: 'timeouts',
     range: [1, 1],
@@ -216,7 +216,7 @@ const PUBLISHED_ROWS = {
     title: 'A reader’s nearest replica is replaced',
     sources: [['client-go#879', 'https://github.com/tikv/client-go/issues/879']],
     release: '2024',
-    kind: 'behaviour',
+    kind: 'behavior',
     published: 'reads return to its zone when the route expires, after 10 to 11 min',
     figure: 'return',
     range: [10, 11],
