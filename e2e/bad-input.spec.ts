@@ -31,7 +31,7 @@ async function editedLink(page: Page): Promise<{ head: string; payload: string; 
 
 test('an unknown story gets a banner, and the default story plays', async ({ page }) => {
   await open(page, '#/no-such-story');
-  await expectBanner(page, /no (story|scenario) "no-such-story"/);
+  await expectBanner(page, /no built-in scenario "no-such-story"/);
 });
 
 test('a story that is nearly right is named', async ({ page }) => {

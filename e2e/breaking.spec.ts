@@ -190,6 +190,6 @@ test('a value is no markup in the headline, in `sentence()` or in a saved pictur
   );
   await page.getByRole('button', { name: /^Share/ }).click();
   const svg = (await save(page, 'Save Scenario as SVG')).toString();
-  expect(svg).toContain(`it finds “${value}”`);
+  expect(svg).toContain(`it returns “${value}”`);
   expect(svg).not.toMatch(/[\ufdd0-\ufdef]/);
 });

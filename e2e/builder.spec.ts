@@ -101,7 +101,7 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
   await button(page, /^At 7 s/).press('Shift+ArrowRight');
   await expect(button(page, /^At 8 s/)).toBeFocused();
   await button(page, /^At 3.8 s/).press('Delete');
-  await expect(button(page, /^At 8 s.*Refused/)).toBeVisible();
+  await expect(button(page, /^At 8 s.*Rejected/)).toBeVisible();
   await button(page, 'isolate').press('Enter');
   await page.getByRole('menuitem').first().press('Enter');
   await expect(button(page, /^At 8.8 s/)).toBeVisible();

@@ -59,7 +59,7 @@ test('Enter in the palette opens no story that was not chosen', async ({ page })
   await openAt(page, 'a-store-dies', '2s');
   await page.keyboard.press('ControlOrMeta+k');
   const field = page.getByRole('dialog').getByRole('combobox');
-  for (const text of ['load 5', 'crash store 1', 'put a 1', 'partial recovery']) {
+  for (const text of ['partial recovery', 'zombie writer']) {
     await field.fill(text);
     await field.press('Enter');
     await painted(page);

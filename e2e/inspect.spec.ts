@@ -77,7 +77,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
     },
     [pdCtlRegionOutput(EXAMPLE_CLUSTER), changefeedText('normal', 5), pdCtlStoreOutput(EXAMPLE_CLUSTER)],
   );
-  const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
+  const north = page.getByRole('listitem').filter({ hasText: 'If north goes down' });
   await north.getByRole('button', { name: '1 Region' }).click();
   await expect(north.getByRole('row').last()).toContainText('60t1103 (north), 4 (north), 2 (east)');
   await page.getByLabel('Dollars per GB').fill('0.1');
@@ -116,7 +116,7 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
   await open(page, '');
   await chooseInMenu(page, 'Your cluster');
   await paste(page, pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER));
-  const north = page.getByRole('listitem').filter({ hasText: 'If north dies' });
+  const north = page.getByRole('listitem').filter({ hasText: 'If north goes down' });
   await north.getByRole('button', { name: 'Watch it happen' }).click();
   await expect(page).toHaveTitle(/Imported from PD/);
   await pause(page);

@@ -236,7 +236,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
         expect.stringMatching(/^The upstream cluster is permanently lost\./),
         expect.stringMatching(/^Recovered by undo after /),
         expect.stringMatching(/^You failed the view \w+\. .* restarted four views; .* restarted one\./),
-        expect.stringMatching(/^You cut the link .*\. Cross-zone traffic /),
+        expect.stringMatching(/^You partitioned .*\. Cross-AZ traffic /),
         '',
       ]);
     },

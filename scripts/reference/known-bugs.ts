@@ -37,8 +37,8 @@ const SLOW_MERGE = [
   ),
   'Every write was acknowledged and could be read upstream. The changefeed stayed `normal`, its checkpoint passed the lost keys, and later keys arrived. ' +
     'Store 1 kept publishing a resolved ts for the absorbed Region. `src/engine/incidents/slow-merge.test.ts` runs the four cases.',
-  'Transactions are lost too. The experiment was repeated with table rows, using a plain subscriber instead of the changefeed. All 12 transactions were missing from the stream after a 16 s stall, and both of 2 were missing after a 6 s stall. ' +
-    'The controls lost none. All this was predicted, and confirmed in three passes. TiCDC was not run.',
+  'Transactions are lost too. The experiment was repeated with table rows, using a plain subscriber instead of the changefeed. All 12 transactions were missing from the stream after a 16 s stall, and both transactions were missing after a 6 s stall. ' +
+    'Nothing was lost in the control runs. The results matched the prediction in all three repetitions. TiCDC was not run.',
   'It is not known how often such a stall happens naturally, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the bug in real TiKV. A single search found no existing report of this bug, and this project has not filed one.',
 ];
 

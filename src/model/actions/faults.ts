@@ -34,7 +34,7 @@ export const FAULT_ACTIONS = {
   }),
   expectRecovery: declareAction({
     words:
-      'Require every Region to be available and everything to catch up. A run that hangs instead violates a check. Open named transactions are rolled back.',
+      'Require every Region to be available and everything to catch up. A check fails if the run stalls. Any named transactions that are still open are rolled back.',
     params: {},
     says: () => ['do.expect-recovery'],
     example: 'expectRecovery',

@@ -212,7 +212,7 @@ export const captureViolations: TranslationsFor<
   'redo-coverage.ddl-early': (changefeed, verb, table, ts, checkpoint) =>
     `${verb} on ${table} at ${formatTs(ts)} is sent downstream, but the redo log of ${changefeed} has the checkpoint ${formatTs(checkpoint)}`,
   'redo-coverage.deleted': (path, ts, checkpoint) =>
-    `${path} was deleted with a row at ${formatTs(ts)}, which is later than the checkpoint ${formatTs(checkpoint)}`,
+    `${path} was deleted although it contained a row at ${formatTs(ts)}, which is later than the checkpoint ${formatTs(checkpoint)}`,
   'watermark-order.ahead': (changefeed, checkpoint, resolved) =>
     `Changefeed ${changefeed}: the checkpoint ${formatTs(checkpoint)} is ahead of its resolved ts ${formatTs(resolved)}`,
   'watermark-order.went-back': (changefeed, watermark, before, now) =>
