@@ -102,7 +102,7 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
     'a paused changefeed',
     changefeedText('stopped', 3_600),
     'must advance before 2025-03-05 09:00:00 UTC',
-    'output has no timestamp',
+    'does not say when it was taken',
   ],
   [
     'a changefeed beyond its TTL, by the time of a log',

@@ -19,8 +19,8 @@ const [MS, S] = [1_000, 1_000_000];
 type Expected = readonly [forUs: number, needs: readonly string[] | null];
 
 const SPLIT: Expected = [200 * MS, ['append: split', 'MsgRequestVote', 'TsoResponse']];
-const MOVE: Expected = [200 * MS, ['MsgTimeoutNow', 'it leads', 'TsoRequest', 'TsoResponse']];
-const TAKE_OVER = ['is gone', 'subscribe', 'scanned', 'run again'];
+const MOVE: Expected = [200 * MS, [': MsgTimeoutNow\\n', 'it becomes leader', 'TsoRequest', 'TsoResponse']];
+const TAKE_OVER = ['capture . left', 'subscribe', 'scanned', 'spans? resumes?'];
 /** The arrows that show a changed replication route: the next log entry and its ack. */
 const NEW_ROUTE = ['store_1->>store_5: append', 'store_5->>store_1: ack'];
 const NONE: Expected = [200 * MS, null];
@@ -39,7 +39,7 @@ const DESIGNS: readonly (readonly [story: string, at: number, Readonly<Record<st
       'add-capture': [50 * MS, ['LeaseGrantRequest', 'TxnResponse']],
       'move-span': [
         1.2 * S,
-        ['prepare span', 'subscribe', 'scanned', '(stop span|unsubscribe)', 'run span', 'span runs'],
+        ['prepare span', 'subscribe', 'scanned', '(stop span|unsubscribe)', 'run span', 'span replicating'],
       ],
       kill: [5 * S, TAKE_OVER],
       'kill-owner': [5 * S, TAKE_OVER],
@@ -164,6 +164,6 @@ describe.each(['tso', 'hlc'])('on the first screen, with %s', (generation) => {
     expect(ofClient).toHaveLength(2 * sent.length);
     expect(ofClient.at(-1)?.content).toMatchObject({ what: 'raw.write-response', name: 'RawPutResponse' });
     expect(lanesEndingOnErrors(flow)).toEqual([]);
-    if (button === 'move') expect(barAfter(diagram, 'it leads')).toMatch(/^leads Region \d$/);
+    if (button === 'move') expect(barAfter(diagram, 'it becomes leader')).toMatch(/^leader of Region \d$/);
   });
 });

@@ -50,7 +50,7 @@ const capture =
   });
 
 /** What each protocol cannot do without, as patterns over the lines of its Mermaid text. */
-const ELECTION = ['pre-vote\\?', ': vote\\?', ': yes$', 'append: new term', 'I lead'];
+const ELECTION = ['pre-vote\\?', ': vote\\?', ': yes$', 'append: new term', ': Region heartbeat'];
 const RETRY = ['client_1->>store_.: write', 'store_.->>client_1: ok'];
 const FOLLOW = ['capture_.->>store_.: subscribe', 'store_.->>capture_.: scanned, initialized'];
 const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, needs: readonly string[]])[] = [
@@ -60,7 +60,7 @@ const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, ne
     600 * MS,
     [
       'pd->>.*: split',
-      'new ids',
+      'new IDs',
       ': Region \\d',
       'append: .*split',
       'ack',
@@ -85,18 +85,18 @@ const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, ne
       'pd->>.*: transfer leader',
       'ready\\?',
       'ready$',
-      'campaign now',
+      ': MsgTimeoutNow$',
       ...ELECTION.slice(1),
       'NotLeader',
       ...FOLLOW,
     ],
   ],
-  ['the death of a capture', capture(false), 4 * S, ['capture . is gone', 'routes\\?', ...FOLLOW]],
+  ['the death of a capture', capture(false), 4 * S, ['capture . left', 'routes\\?', ...FOLLOW]],
   [
     'the death of the owner',
     capture(true),
     4.5 * S,
-    ['capture . is gone', 'your spans\\?', 'my spans', 'routes\\?', ...FOLLOW],
+    ['capture . left', 'your spans\\?', 'my spans', 'routes\\?', ...FOLLOW],
   ],
   [
     'the death of a leader',

@@ -67,7 +67,7 @@ export const importSentences = {
   'missing.label': (ids: Ids, label: string) =>
     `The zone of ${storeList(ids)}: the label \`${label}\` is missing there. Such stores are excluded from zone outages.`,
   'missing.time':
-    'How far a changefeed lags: its output has no timestamp. Add a log line or `pd-ctl store` from the same time.',
+    'How far a changefeed lags: its output does not say when it was taken. Add a log line or `pd-ctl store` from the same time.',
   'missing.rules': (hasRules: boolean, hasMembers: boolean) =>
     `${hasRules ? '' : 'Placement rules (paste `config placement-rules show`), '}\`merge_option=deny\`, and where ${hasMembers ? '' : 'PD’s members (paste `tiup cluster display`) and '}clients run.`,
   'run.needs-stores': 'A simulation needs every store: paste the output of `pd-ctl store`, without a number.',

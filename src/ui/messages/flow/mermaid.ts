@@ -22,10 +22,11 @@ export function flowToMermaid({ title, lanes, columns }: FlowDiagram): string {
       return [`Note over ${ids[column.lane ?? -1] ?? everyLane}: ${column.number}. ${escaped(column.words)}`];
     return column.arrows.map(({ from, to, message: { content, count, outcome } }) => {
       const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[outcome];
+      const label = messageContentLabel(content);
       const labelParts = [
-        messageContentLabel(content),
+        label,
         count > 1 && `×${count}`,
-        content.name && `(${content.name})`,
+        content.name && content.name !== label && `(${content.name})`,
       ];
       return `${ids[from]}${arrow}${ids[to]}: ${escaped(labelParts.filter(Boolean).join(' '))}`;
     });
