@@ -57,7 +57,7 @@ test('a span is dragged to another capture, which takes it over', async ({ page 
 
 test('both ways of replication follow when the leader is moved by keyboard @full', async ({ page }) => {
   await openStory(page, 'fr-2-2-1', '2s');
-  const maps = page.getByRole('figure', { name: /paid cop/ });
+  const maps = page.getByRole('figure', { name: /cross-AZ cop/ });
   const copies = () => maps.evaluateAll((all) => all.map((map) => map.ariaLabel?.split(' ')[0]).join());
   await expect.poll(copies).toBe('3,2');
   await page.getByRole('button', { name: 'Transfer the leader to another voter' }).press('Enter');

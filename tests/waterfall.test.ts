@@ -142,7 +142,7 @@ test('a Region whose leader is only cut off is not said to have none', () => {
   ]);
   core.advance(3 * S);
   const sentence = latencySentence(slowest(core), core.frame());
-  expect(sentence).toMatch(/store 2 is isolated in zone 2\.$/);
+  expect(sentence).toMatch(/store 2 is isolated in AZ 2\.$/);
   expect(sentence).not.toContain('no leader');
 });
 
@@ -187,7 +187,7 @@ test('a write without a majority waits, and then fails', () => {
   );
   const failed = must(replay(core, own), 'waterfall');
   expect(latencySentence(failed, core.frame())).toMatch(
-    /^The put of “mine” (fails|ends without an answer) after .* are down\.$/,
+    /^The put of “mine” (fails|ends without a response) after .* are down\.$/,
   );
   expect(totalDurationOf(failed.rows.flatMap(({ bars }) => bars))).toBe(latencyOf(own, core.at));
 });

@@ -47,7 +47,7 @@ test('the first reader brings a bank, and says so', () => {
   const first = made(cities, ADD);
   expect([workloadPresetOf(first.after), first.also]).toEqual([
     'bank',
-    'That also changed the Regions’ bounds and the load.',
+    'That also changed the Region boundaries and the load.',
   ]);
   const second = made(first.after, ADD);
   expect([readWorkloadsOf(second.after).map(({ id }) => id), second.also]).toEqual([['a', 'b'], null]);
@@ -120,7 +120,7 @@ test('a removed reader takes its commands along, and no others', () => {
     { ...edited(cities, ADD, ADD), commands },
     { do: 'removeReader', reader: 'a' },
   );
-  expect([after.commands, also]).toEqual([[other], 'That also removed 3 commands of the script.']);
+  expect([after.commands, also]).toEqual([[other], 'That also removed 3 scripted commands.']);
   expect(after.workload.map(({ id }) => id)).toEqual(['load', 'b']);
 });
 

@@ -64,7 +64,7 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     five,
     { do: 'removeServer', kind: 'store', index: 1 },
   ],
-  ['That also changed “leaders in”, and added PD’s priorities.', five, { do: 'addCity' }],
+  ['That also changed “leaders in”, and added the PD leader priorities.', five, { do: 'addCity' }],
   [
     'That also changed the clients’ zone.',
     after(plain, { do: 'addZone' }),
@@ -86,27 +86,27 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     { do: 'load', load: 'bank' },
   ],
   [
-    'That also removed the placement rules, PD’s priorities and “leaders in”.',
+    'That also removed the placement rules, the PD leader priorities and “leaders in”.',
     ledFromB,
     { do: 'removeZone', zone: 'az-4' },
   ],
   [
-    'That also removed PD’s priorities and “leaders in”.',
+    'That also removed the PD leader priorities and “leaders in”.',
     ledFromB,
     { do: 'cityReplicas', city: 'b', value: 0 },
   ],
   ['That also removed the downstream cluster.', plain, { do: 'removeChangefeed', ...FEED }],
   [
-    'That also removed the share of reads.',
+    'That also removed the read ratio.',
     after(plain, { do: 'reads', value: 50 }),
     { do: 'load', load: 'ycsb' },
   ],
   [
-    'That also changed the round trip between Zone 1 and Zone 3, the replicas in City A and the replicas in City B.',
+    'That also changed the round trip between AZ 1 and AZ 3, the replicas in City A and the replicas in City B.',
     after(plain, { do: 'distance', between: ['az-1', 'az-3'], us: 2_000 }, { do: 'addCity' }),
     { do: 'toCity', zone: 'az-3', city: 'b' },
   ],
-  ['That also changed the Regions’ placement.', placed, { do: 'regions', value: 7 }],
+  ['That also changed Region placement.', placed, { do: 'regions', value: 7 }],
   [
     'That also removed 13 captions and the summary, and changed the title.',
     must(libraryDoc('first-light'), 'a story'),

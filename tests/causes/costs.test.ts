@@ -73,7 +73,7 @@ test('a lost majority names both failures, in the sentence, the bar and the wate
     '2.3s fault id=f fault=partition-az az=az-2',
     '3.75s kill process=store-3',
   ]);
-  const [frame, both] = [core.frame(), 'store 2 is isolated in zone 2, and store 3 is down'];
+  const [frame, both] = [core.frame(), 'store 2 is isolated in AZ 2, and store 3 is down'];
   expect(stripMarkup(describeCurrentWait(frame) ?? '')).toBe(
     `Writes are unavailable. Every Region has lost quorum: ${both}.`,
   );
@@ -107,7 +107,7 @@ test('the worst lag is explained after it is over, and the failure lasts until t
     /^At 5\.6\d\d s, changefeed cf-1 is 4\.5 s behind: for about 2\.\d s, capture B is down\.$/,
   );
   expect(waterfall.rows.map((row) => lagRowName(row, names)).slice(0, 3)).toEqual([
-    'Usual lag',
+    'Normal lag',
     'Capture B is down',
     'Capture A is taking over a span',
   ]);

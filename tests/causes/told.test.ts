@@ -68,7 +68,7 @@ test('a capture whose lease ran out long ago is not blamed', () => {
 });
 
 test('without captures nothing is promised, and the worst lag is the present one', () => {
-  expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps()).toEqual(['capture A dies']);
+  expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps()).toEqual(['capture A crashes']);
   const { engine, tell, lagMs } = momentOf(smallOf(FIRST), 14, KILL_B, KILL_A);
   expect(tell().plain).toMatch(/is waiting for a restart: capture A and capture B are down\.$/);
   const figures = must(tell(0, Infinity).experiment, 'an experiment').latest.with;
@@ -79,7 +79,7 @@ test('without captures nothing is promised, and the worst lag is the present one
 test('without a majority no election is promised', () => {
   const { tell, steps } = momentOf(FIRST, 3.5, '3s kill process=store-1', '3s kill process=store-2');
   expect(tell().plain).toContain('Every Region has lost quorum: store 1 and store 2 are down.');
-  expect(steps()).toEqual(['store 2 dies']);
+  expect(steps()).toEqual(['store 2 crashes']);
 });
 
 test('a merge names the dead store within a second', () => {
@@ -90,7 +90,7 @@ test('a merge names the dead store within a second', () => {
     '5s splitRegion region=4',
     '8s mergeRegion region=4',
   );
-  expect(tell().plain).toMatch(/every replica has caught up, and store 3 is down\.$/);
+  expect(tell().plain).toMatch(/every replica to catch up, but store 3 is down\.$/);
   expect(steps()).toEqual([]);
 });
 
@@ -100,7 +100,7 @@ test('the badge says that writes wait before the result changes', () => {
     17,
     '10s fault id=f fault=partition-az az=az-2',
   ).frame;
-  expect([outcome.result, resultLabel(outcome)]).toEqual(['ok', 'Writes wait']);
+  expect([outcome.result, resultLabel(outcome)]).toEqual(['ok', 'Writes stalled']);
 });
 
 test('the report follows a Region’s resolved ts to its root', () => {

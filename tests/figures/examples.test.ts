@@ -55,7 +55,7 @@ test('without a syncpoint undo has no figure, and a lost store offers no restart
 test('learners have no vote, and a bill does not outlive the writes', () => {
   const { engine, tell } = momentOf('fr-vs-leader', 0.5, '0.5s kill process=store-1');
   while (engine.frame().regions[0]?.leader === 0) engine.advance(engine.at + 100_000);
-  expect(tell().plain).toContain('got two votes of three');
+  expect(tell().plain).toContain('got two of three votes');
   expect(momentOf('fr-vs-leader', 2, '0.5s kill process=client-1').frame.replication).toBeNull();
 });
 

@@ -26,7 +26,7 @@ test('refused writes are time without service, with their cause, until timestamp
   expect(service.latency?.count).toBe(service.offered - service.failed);
   const { plain } = narrateRun(engine, STORY);
   expect(plain).toMatch(
-    /^You killed pd-1\. Writes to .* are failing because no timestamps are available: pd-1 is down\. In/,
+    /^You killed pd-1\. Writes to .* are failing because no timestamps are available: pd-1 is down\. So far, /,
   );
   expect(plain).toContain(`So far, ${service.failed} writes have failed or timed out.`);
   engine.advance(7 * US_PER_S);
@@ -65,5 +65,5 @@ test('a lock timeout is a failed write, and one locked row is no outage of its R
 test('a run that ends inside an outage says so in its last line', () => {
   const story = storyOf('a-store-dies', { untilUs: 6 * US_PER_S });
   const line = resultLine(playToEnd(story, [], ['config.raft.electionTicks=200']).report().outcome);
-  expect(line).toMatch(/writes still wait.*the run ends in an outage: Region/);
+  expect(line).toMatch(/writes are still waiting.*the run ends in an outage: Region/);
 });

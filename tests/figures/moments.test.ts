@@ -140,7 +140,7 @@ function wrongWay(
   const answer = own.find(({ event }) => event.kind === 'client.acked');
   const ts = answer !== undefined && 'ts' in answer.event ? answer.event.ts : followed.ts;
   const copy = own.find(({ event }) => event.kind === 'sink.wrote' && event.ts === ts);
-  return Object.entries({ answered: answer?.at, copied: copy?.at }).flatMap(([name, right]) => {
+  return Object.entries({ acknowledged: answer?.at, replicated: copy?.at }).flatMap(([name, right]) => {
     const shown = steps.find(({ words, at }) => words === name && (at ?? Infinity) <= engine.at)?.at;
     return shown === right ? [] : `${name} at ${shown}, but the trace has ${right}`;
   });

@@ -68,7 +68,7 @@ const EXEMPTIONS: readonly (readonly [RegExp, reason: string])[] = [
   [/^caught up$/, 'It compares the lags of two runs, so no record of either marks it.'],
   [
     /^(ts assigned|new timestamp|on .*disks?|resolved)$/,
-    'They lie before “answered” and “copied”, which have rules.',
+    'They lie before “acknowledged” and “replicated”, which have rules.',
   ],
 ];
 

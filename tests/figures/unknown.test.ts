@@ -46,7 +46,7 @@ test('traffic that was not measured has no bill', () => {
     ),
   );
   expect(known).toMatch(/cross-AZ copies, \$\d/);
-  expect(unknown).not.toMatch(/\$|paid cop/);
+  expect(unknown).not.toMatch(/\$|cross-AZ cop/);
 });
 
 test.each([

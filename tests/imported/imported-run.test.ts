@@ -87,7 +87,7 @@ test('stopped Regions are counted in the operator’s numbers, also in the past 
   act({ do: 'killAz', az: 'az-2' });
   engine.advance(4 * S);
   expect(counts().stopped).toEqual([{ id: SKETCH.regions[4]?.id, hasMajority: false }]);
-  expect(sentence()).toBe('Zone 2 is down: 7 of 84 Regions are unavailable, without a majority.');
+  expect(sentence()).toBe('AZ 2 is down: 7 of 84 Regions are unavailable, without a majority.');
   const led = SKETCH.regions.filter(({ leader = 0 }) => leader >= 14 && leader <= 16).length;
   expect(Math.max(...curves().stopped.map(({ value }) => value))).toBe(JOINED * led);
 
@@ -108,7 +108,9 @@ test('a leaving store drains into its neighbours, and the last sentence has the 
   // The Region with two voters in one zone moves too.
   const moves = heldBy(11) + 1;
   engine.advance(S);
-  expect(sentence()).toMatch(new RegExp(`^PD has ${moves} replicas to move\\. .*time in your cluster\\.$`));
+  expect(sentence()).toMatch(
+    new RegExp(`^PD has ${moves} replicas to move\\. Times here match those in your cluster\\.$`),
+  );
   expect(bars()[0]).toMatchObject({ realId: 11, is: 'leaving', replicas: heldBy(11) });
   engine.advance(scenario.untilUs);
   expect(bars()[0]).toMatchObject({ is: 'gone', began: heldBy(11), replicas: 0 });
@@ -132,7 +134,7 @@ test('the outcome counts Regions in the operator’s numbers too', () => {
   for (const az of ['az-1', 'az-2', 'az-3']) act({ do: 'killAz', az });
   engine.advance(3 * S);
   expect(outcomeInEnglish(engine.frame().outcome)).toContain(
-    `${JOINED * regions.length} Regions have had no service`,
+    `${JOINED * regions.length} Regions have been unavailable`,
   );
 });
 

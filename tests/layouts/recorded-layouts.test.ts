@@ -56,10 +56,10 @@ describe('the page', () => {
 
   test('names the largest failure that tells layouts apart, and its price', () => {
     expect(said(...DEFAULT_PRESETS.map((id) => columnOf(id)))).toMatch(
-      /^Only Three cities, 2-2-1 gets over a lost city without a person\. Every write pays for it: 3[3-5]\sms, not \d(\.\d)?\sms\.$/,
+      /^Only Three cities, 2-2-1 survives a city outage without intervention\. Writes take 3[3-5]\sms instead of \d(\.\d)?\sms\.$/,
     );
     expect(said(columnOf('three-zones'), columnOf('standby'))).toMatch(
-      /^They need a person for the same failures/,
+      /^They need manual intervention for the same failures/,
     );
   });
 
@@ -79,8 +79,8 @@ describe('the page', () => {
       crossCityBytesPerWrite: null,
     } as const;
     expect(said(columnOf('three-zones'), { ...own, known: {} })).toMatch(/^Running Three cities/);
-    expect(said({ ...own, problem: 'why' })).toBe('None of these layouts can be run.');
-    expect(said({ ...own, known: { ...own.known, 'rest:a1': [mute] } })).toMatch(/answers no write/);
+    expect(said({ ...own, problem: 'why' })).toBe('None of these topologies can be run.');
+    expect(said({ ...own, known: { ...own.known, 'rest:a1': [mute] } })).toMatch(/cannot complete writes/);
   });
 
   test('does not call writes as fast as before where a few Regions are slow, or the application has moved', () => {

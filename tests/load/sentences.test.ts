@@ -35,14 +35,14 @@ test('the bar does not say that the sink keeps pace while it gets nothing', () =
   click({ do: 'kill', process: 'store-1' }, 0);
   click({ do: 'kill', process: 'store-2' }, 5);
   const bar = targetBarWords({ frame: engine.frame(), scenario: engine.doc, changefeed: 'cf-1' }, undefined);
-  expect(bar.join('')).toMatch(/; \d+ changes wait$/);
+  expect(bar.join('')).toMatch(/; the backlog is \d+ changes$/);
 });
 
 test('the page tells of a higher load, its backlog, and how long that took to drain', () => {
   const { engine, click, sentence } = visit();
   click({ do: 'setLoad', times: 30 }, 3.106);
   expect(sentence()).toMatch(
-    /^You set the load to × 30\. Writes went from 2\d to [67]\d\d a second\. They take as long as before\. Try slowing Downstream\.$/,
+    /^You set the load to × 30\. Writes went from 2\d to [67]\d\d per second\. Latency is unchanged\. Try slowing down Downstream\.$/,
   );
 
   click(
@@ -51,12 +51,12 @@ test('the page tells of a higher load, its backlog, and how long that took to dr
   );
   const frame = engine.frame();
   const bar = targetBarWords({ frame, scenario: engine.doc, changefeed: 'cf-1' }, undefined).join('');
-  expect(bar).toMatch(/^\d\.\d s behind; [23],\d{3} changes wait, and the sink is losing ground$/);
+  expect(bar).toMatch(/^\d\.\d s behind; the backlog is [23],\d{3} changes and growing$/);
   expect(statusNotesInFrame(frame).map(({ words }) => words)).toEqual(['slow disk +500 ms']);
 
   const repairedAt = engine.at;
   click({ do: 'heal', id: 's' }, 0.5);
-  expect(sentence()).toMatch(/The sink is working off its backlog\.$/);
+  expect(sentence()).toMatch(/The sink is draining its backlog\.$/);
   while (engine.frame().outcome.delivery[0]?.cause !== null) engine.advance(engine.at + 100_000);
   const took = ((engine.at - repairedAt) / US_PER_S).toFixed(1);
   expect(sentence()).toBe(`You repaired the disk of the downstream store. Catching up took ${took} s.`);
@@ -69,7 +69,7 @@ test('without writes, the resolved ts is said and seen to go on', () => {
   const { engine, click, sentence } = visit();
   click({ do: 'setLoad', times: 0 }, 2);
   expect(sentence()).toMatch(
-    /^You stopped the load\. Writes went from 2\d to 0 a second\. The resolved ts goes on/,
+    /^You stopped the load\. Writes went from 2\d to 0 per second\. The resolved ts keeps advancing/,
   );
   const before = engine.frame().changefeeds[0]?.resolvedTs ?? Infinity;
   engine.advance(engine.at + US_PER_S);
@@ -77,7 +77,7 @@ test('without writes, the resolved ts is said and seen to go on', () => {
 });
 
 test.each([
-  ['txn-bank', /^You stopped the load\. Writes went from \d+ to 0 a second\./],
+  ['txn-bank', /^You stopped the load\. Writes went from \d+ to 0 per second\./],
   ['hlc-transfer', /^You stopped the load\.( The resolved ts.*)?$/],
 ])('stopping the load of %s reports no writes that were under way, and no change from 0 to 0', (id, text) => {
   const { click, sentence } = visit(id, 2);
@@ -89,7 +89,7 @@ test('more threads on a bank are said to raise its conflicts', () => {
   const { click, sentence } = visit('dr-undo', 2);
   click({ do: 'setLoad', times: 10 }, 2.5);
   expect(sentence()).toMatch(
-    /Writes went from \d+ to \d{3} a second\. Conflicts abort \d\d % of the attempts, not \d+ %/,
+    /Writes went from \d+ to \d{3} per second\. Conflicts abort \d\d% of attempts, compared with \d+% before/,
   );
 });
 
@@ -102,7 +102,7 @@ test.each([
   const offers = offeredLoadFactors(engineAt(storyOf(id), 0).frame());
   expect(offers.filter(({ impossible }) => impossible === '').map(({ times }) => times)).toEqual(playable);
   for (const { impossible } of offers.filter(({ times }) => !playable.includes(times)))
-    expect(impossible).toContain('1,000 writes a second');
+    expect(impossible).toContain('1,000 writes per second');
 });
 
 test('each key of a hot Region that was split is drawn in the half that has it', () => {
@@ -132,7 +132,7 @@ test('a capture that the owner has no span for says so', () => {
     return idleCaptureLabels(frame, must(frame.captures[index], 'a capture'), 'cf-1')[0];
   };
   click({ do: 'addCapture', az: 'az-3' }, 3);
-  expect(labelOf(2)).toBe('idle: no capture has more than its share, 2 of 4 spans');
+  expect(labelOf(2)).toBe('idle: already balanced, with at most 2 of 4 spans per capture');
   click({ do: 'pauseChangefeed', changefeed: 'cf-1' }, 1);
   expect(labelOf(0)).toBe('idle: no changefeed is running');
 });
@@ -140,12 +140,12 @@ test('a capture that the owner has no span for says so', () => {
 test('a zone’s menu cuts each of its links, and a lossy link gives its loss in per cent', () => {
   const { engine, click } = visit('a-store-dies', 0.5);
   const words = offeredActionsFor(engine.frame(), refTo.zone('az-1')).map((offer) => offer.words);
-  expect(words.filter((each) => each.startsWith('Cut the link'))).toHaveLength(3);
+  expect(words.filter((each) => each.startsWith('Partition '))).toHaveLength(3);
   click(
     { do: 'fault', id: 'l', fault: 'lossy-link', with: { from: 'az:az-1', to: 'az:az-2', lossPpm: 10_000 } },
     0,
   );
-  expect(statusNotesInFrame(engine.frame()).map((note) => note.words)).toContain('loses 1 %');
+  expect(statusNotesInFrame(engine.frame()).map((note) => note.words)).toContain('1% loss');
 });
 
 test('the palette opens no form for an action that any values would get refused', () => {

@@ -48,7 +48,7 @@ async function press(tab: TestTab, id: ActionButtonVerbId): Promise<void> {
   await runActionButtonVerb(tab.controller, id);
   tab.controller.pause();
   await tab.controller.idle();
-  expect(JSON.stringify(tab.state.toasts), id).not.toMatch(/"problem"|not possible/);
+  expect(JSON.stringify(tab.state.toasts), id).not.toMatch(/"problem"|not possible|is unavailable:/);
   expect(tab.state.commands, id).not.toBe(before);
 }
 
@@ -149,7 +149,7 @@ async function expectOneFigure(tab: TestTab): Promise<void> {
         : `did not increase: it peaked at ${own}`,
     );
   } else if (sentence.includes('Cross-AZ traffic')) {
-    expect(sentence).toContain(`${Object.values(tableOf(tab))[0]?.['crossZoneBytes']} a write`);
+    expect(sentence).toContain(`${Object.values(tableOf(tab))[0]?.['crossZoneBytes']} per write`);
   }
   await tab.controller.seek(cursor);
 }

@@ -53,7 +53,7 @@ test.each(['killAz az=az-2', 'fault id=cut fault=partition-az az=az-2'])(
     engine.advance(FAULT_AT + 3.5 * US_PER_S);
     expect(
       statusNotesInFrame(engine.frame()).flatMap(({ sentence }) =>
-        sentence.includes('declares') ? sentence : [],
+        sentence.includes('PD marks') ? sentence : [],
       ),
     ).toEqual([expect.stringMatching(/^AZ 2: PD marks 2 stores Down in/)]);
 

@@ -31,9 +31,9 @@ test('a result tells of the keys that a broken rule has cost', async () => {
     untilUs: 6 * US_PER_S,
     rules: { off: ['R-FLUSH-LEADER'] },
   });
-  const [holding, keys] = result.match(/\d+/g)?.map(Number) ?? [];
+  const [holding, keys] = /(\d+) of (\d+) keys have the value/.exec(result)?.slice(1).map(Number) ?? [];
   expect(holding, result).toBeLessThan(keys ?? 0);
-  expect(result).toMatch(/violated\.$/);
+  expect(result).toMatch(/ checks? failed\.$/);
 });
 
 test.each(['first-light', 'txn-bank'])('the end of %s does not hide that writes wait', async (id) => {
@@ -66,7 +66,7 @@ test('an ending tells the worst lag of the whole run, though it is over', async 
 
 test('the ending of a scale-out says where the replicas are', async () => {
   expect(await resultAtEnd(must(libraryDoc('balance'), 'a story'))).toMatch(
-    /^The run ends with 6 Regions, from 1, on 6 stores in 3 zones; each store has \d to \d replicas/,
+    /^The run ends with 6 Regions \(initially 1\) on 6 stores in 3 zones; each store has \d to \d replicas/,
   );
 });
 
@@ -96,7 +96,7 @@ test.each([
   // Store 1 stalls at 11 s, and the rule's two minutes are 12 s on fast timers.
   [
     'alerts-fire',
-    /^Of \d+ alert rules, one fired: tikv_cdc_min_resolved_ts_no_change_for_1m at 2[2-4]\.\d s\./,
+    /^One of the \d+ alert rules fired: tikv_cdc_min_resolved_ts_no_change_for_1m at 2[2-4]\.\d s\./,
   ],
   [
     'ckpt-query-epoch',

@@ -63,7 +63,7 @@ test.each([
   ['store-lost', 4.5, /^store 3: PD marks it Down in \d/],
   ['store-replaced', 2.8, /^store 2: Offline/],
   ['slow-disk-evicted', 3.9, /^store 1: leaders evicted by PD/],
-  ['slow-capture', 3.9, /^store 1: CDC quota \d+ % used/],
+  ['slow-capture', 3.9, /^store 1: CDC quota \d+% used/],
 ] as const)('in %s the store says what is happening to it', (id, seconds, words) => {
   expect(statusNotesInFrame(frameOf(id, seconds)).map(({ sentence }) => sentence)).toContainEqual(
     expect.stringMatching(words),

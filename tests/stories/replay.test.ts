@@ -152,8 +152,8 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
   engine.advance(must(narrateRun(engine, story, Infinity).experiment?.closedAt, 'a close'));
 
   const { plain, opening, experiment } = narrateRun(engine, story);
-  expect(opening).toMatch(/^You (split|merged|moved|killed|cut off|reconnected) /);
-  expect(plain).not.toMatch(/too soon|did not settle|no write was there|keep the run/i);
+  expect(opening).toMatch(/^You (split|merged|transferred|killed|isolated|reconnected) /);
+  expect(plain).not.toMatch(/too soon|did not settle|no writes at the time|keep the run/i);
   expect(experiment?.pair.without.writes).toBeGreaterThan(0);
   expect([engine.state, engine.violations]).toEqual(['running', []]);
   expect(engine.linkFingerprint(frame.at - 1)).toEqual(past);

@@ -93,7 +93,7 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
     'In this run, an unsafe recovery loses 1 acknowledged write, after 2 stores have lost their disks.',
   );
   expect(lines).toContain('2.600 s Store 2 loses its disk; store 3 loses its disk.');
-  expect(lines.at(-1)).toContain('The read of key a finds nothing');
+  expect(lines.at(-1)).toContain('The read of key a returns nothing');
 });
 
 test('where several stores lack a rule, the step is that of the store in the harm', async () => {

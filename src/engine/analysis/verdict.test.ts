@@ -14,7 +14,7 @@ describe('damage that the user chose', () => {
     expect(downstream).toMatchObject({ equal: false, compared: 10, stale: 6 });
     expect(damage).toMatchObject([{ cause: `at=7.9s ${SKIP}`, size: 6, unit: 'keys' }]);
     expect(damage[0]?.keys).toHaveLength(6);
-    expect(warnings).toEqual([expect.stringMatching(/^damage from "at=7.9s resume.*6 keys left behind/)]);
+    expect(warnings).toEqual([expect.stringMatching(/^damage from "at=7.9s resume.*6 keys left stale/)]);
   });
 
   it('is the same when a changefeed is removed and made again later', () => {

@@ -84,7 +84,9 @@ test('updates that arrive as inserts are caught in every queue and file', () => 
   plant((row) => ({ ...row, oldValue: null }));
   const run = new QueryableTestRun(bank([CANAL, OPEN, CSV, JSON_FILES]), 4);
   expect([run.violated, blamed(run)]).toEqual([['target-contents'], ['cf-1', 'cf-2', 'cf-3', 'cf-4']]);
-  expect(checkOf(run)?.first?.words).toMatch(/wrote INSERT t1_r\d to kafka-1, but upstream .* UPDATE$/);
+  expect(checkOf(run)?.first?.words).toMatch(
+    /wrote INSERT t1_r\d to kafka-1, but the upstream change was of type UPDATE$/,
+  );
 });
 
 test('a wrong old value is caught where the format has one', () => {

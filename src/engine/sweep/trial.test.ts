@@ -142,7 +142,7 @@ test('a disaster before the first syncpoint is damage, and says why there was no
         {
           cause: 'at=5.9s disaster',
           unit: 'transactions',
-          words: expect.stringMatching(/gave up: no syncpoint was written/) as string,
+          words: expect.stringMatching(/recovery was abandoned: no syncpoint was written/) as string,
         },
       ],
     },
