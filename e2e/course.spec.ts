@@ -17,7 +17,7 @@ test('a question stands between two stops, has a link, and replies to each guess
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/design/basics/5?stop=2');
   for (const [guess, reply] of [
-    ['Half', /^Not quite.*“All of it”.*“Half”.*a split moves nothing/],
+    ['Half', /^Not quite.*“All of it”.*“Half”.*a split does not move anything/],
     ['All of it', /^Right/],
   ] as const) {
     await expectStop(page, 2);

@@ -72,7 +72,7 @@ test('Servers has the cards of each zone, of the second cluster and of the links
   await expect(thing(page, /^store 1$/)).toHaveAttribute('aria-pressed', 'true');
   await choose(page, link, 'Partition AZ 1 – AZ 2');
   await until(page, 'the cut', ({ faults }) => faults.length === 1);
-  await expect(link).toHaveAccessibleName(/, cut$/);
+  await expect(link).toHaveAccessibleName(/, partitioned$/);
 });
 
 test('a click on the chart’s title adds curves, or shows the whole run', async ({ page }) => {

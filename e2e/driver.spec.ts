@@ -31,7 +31,7 @@ test('the driver clicks the verbs under a visible pointer, and stops at exact mo
   await demo.seek('4s');
   await demo.play('250ms');
   const closing = await demo.moveLeader({ region: 1, store: 2 });
-  expect(closing).toMatch(/^You moved .*\. .*\d ms/);
+  expect(closing).toMatch(/^You transferred .*\. .*\d ms/);
   expect(await demo.sentence()).toBe(closing);
   await demo.choose('store:3', /^Kill/, { wait: false });
   expect(await demo.waitForSentence('store 3')).toMatch(/^You /);

@@ -31,7 +31,7 @@ test('one button opens the flow of a click on a laptop, and an arrow leads to it
   await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
   await expect(flow(page).getByText('Capture B', { exact: true })).toBeInViewport({ ratio: 1 });
 
-  await arrow(page, /^Store \d → Store \d: campaign now$/).click();
+  await arrow(page, /^Store \d → Store \d: MsgTimeoutNow$/).click();
   await expect(flow(page).getByText(/^MsgTimeoutNow · Region \d · term \d+$/)).toBeVisible();
   await expect.poll(async () => (await momentOf(page)).at).toBeLessThan(2_005_000);
   await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
@@ -123,12 +123,12 @@ test('on a phone the button of the flow leaves a step the room for its time', as
   await expect(page.locator('.story-steps p')).toContainText('it flushes its TSO cache');
   await expect(page.locator('.story-steps p b')).toBeInViewport({ ratio: 0.8 });
   await page.locator('[data-flow-offer]').click();
-  await expect(arrow(page, /campaign now$/)).toBeAttached();
+  await expect(arrow(page, /MsgTimeoutNow$/)).toBeAttached();
 });
 
 test('the driver opens the flow of a command that a written caption tells', async ({ page }) => {
   const demo = await demoOn(page, '#/first-light?t=8.3s');
-  expect(await demo.flow()).toContainEqual(expect.stringMatching(/^Store \d → Store \d: campaign now$/));
+  expect(await demo.flow()).toContainEqual(expect.stringMatching(/^Store \d → Store \d: MsgTimeoutNow$/));
   expect(await badLabels(page)).toEqual([]);
   await demo.seek('0s');
   expect(await demo.flow()).toBeNull();

@@ -33,7 +33,7 @@ test('the list shows one topic, the real bugs or the stories of a design', async
   await page.keyboard.press('g');
   const gallery = page.getByRole('dialog', { name: 'Scenarios' });
   const rows = gallery.locator('[data-story]');
-  await expect(rows.first()).toContainText('loses one store');
+  await expect(rows.first()).toContainText('There is no script');
   await gallery.getByRole('button', { name: /^Real bugs/ }).click();
   await expect(rows.first()).toContainText(/[a-z]#\d+/);
   // Rows out of view are not drawn.

@@ -200,9 +200,8 @@ export async function choose(page: Page, target: Locator, words: string): Promis
   await page.evaluate(() => window.raftide.idle());
 }
 
-/** What was done must be told in the log, and flagged on the run strip. The log keeps TiKV's word for moving a leader. */
+/** What was done must be told in the log, and flagged on the run strip. */
 export async function expectAnnounced(page: Page, words: string): Promise<void> {
-  const flagged = words.replace(/^transfer/, 'move');
   const log = await openTool(page, 'Log');
   // A selection narrows the log.
   const everything = log.getByRole('button', { name: 'Whole cluster', exact: true });
@@ -210,7 +209,7 @@ export async function expectAnnounced(page: Page, words: string): Promise<void> 
   await page.getByRole('searchbox', { name: 'Filter by text' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
-    page.getByRole('button', { name: new RegExp(`^${RegExp.escape(flagged)}, at `) }).first(),
+    page.getByRole('button', { name: new RegExp(`^${RegExp.escape(words)}, at `) }).first(),
   ).toBeAttached();
 }
 

@@ -45,7 +45,7 @@ test('the chain reaches into the store, and a slow link is shown and not blamed'
   await expect(blame).toContainText(
     'is waiting for a fault to be healed: the apply worker on store 2 is stalled',
   );
-  await expect(blame.getByRole('button', { name: /^the lock of/ })).toBeVisible();
+  await expect(blame.getByRole('button', { name: /^the lock on/ })).toBeVisible();
   await expect(blame.getByRole('button', { name: /^the scripted action at 5/ })).toBeVisible();
   const servers = await openTool(page, 'Servers');
   await expect(servers.getByRole('button', { name: /^link .*slow/ })).toBeAttached();

@@ -39,7 +39,7 @@ test('the arrow keys reach every action of More, and a refused one says why', as
     await expect(each).toBeFocused();
     await page.keyboard.press(i % 2 === 0 ? 'ArrowDown' : 'ArrowRight');
   }
-  await page.keyboard.press('t');
+  await page.keyboard.type('sc');
   await expect(lastLine(page)).toContainText('would leave 2 stores for 3 replicas');
   await page.keyboard.press('Enter');
   await page.keyboard.press('ArrowLeft');

@@ -19,7 +19,7 @@ test('a saved run loses its secret with a warning, and no new one gets in', asyn
   expect(await decodeLink(page.url())).toHaveProperty('value.doc.id', 'saved');
 
   const action = `createChangefeed changefeed=t sink=${SINK}`;
-  expect(await act(page, action)).toContain('since links are shared');
+  expect(await act(page, action)).toContain('because links can be shared');
   const edited = await page.evaluate((text) => window.raftide.edit(0, { at: 5, action: text }), action);
   expect(edited.ok).toBe(false);
 

@@ -19,7 +19,7 @@ test('the palette finds a setting by its real name, and the form shows the value
   await openAt(page, 'a-store-dies', '1s');
   const [name, value] = [
     form(page).getByRole('combobox', { name: 'Setting' }),
-    form(page).getByLabel('Value'),
+    form(page).getByLabel('Value', { exact: true }),
   ];
   await choose(page, 'min-ts-interval');
   await expect(value).toHaveValue('200ms');

@@ -131,7 +131,7 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   expect(await commands(page)).toEqual([{ at: 2.5, action: 'pause process=store-2' }]);
   expect((await frameOf(page)).stores.map((store) => store.health)).toContain('paused');
 
-  await flag(page, /freeze/i).focus();
+  await flag(page, /pause/i).focus();
   await page.keyboard.press('Delete');
   await expect.poll(() => commands(page)).toEqual([]);
   await page.keyboard.press('ControlOrMeta+z');

@@ -9,12 +9,7 @@ test('the switch runs the story again on production timers, and brings it back',
   await chooseInTimers(page, 'Production');
   await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest for 10\.6 s/, { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(63_000_000);
-  await expect(page.locator('.stage-span')).toHaveText([
-    /^replicates/,
-    /^replicates/,
-    /^replicates/,
-    /^replicates/,
-  ]);
+  await expect(page.locator('.stage-span')).toHaveText(Array(4).fill(/^replicates|sets the checkpoint$/));
   await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
   await chooseInTimers(page, 'About the timeouts');
   await expect(page.locator('[data-view=timers]').getByRole('row', { name: /Election timeout/ })).toHaveText(

@@ -102,7 +102,10 @@ test('the keyboard follows a workload’s transaction', async ({ page }) => {
 test('one database gets a large transaction in pieces, and the other whole', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'txn-large-sink', '3s');
-  await expect(page.locator('.txn-pieces')).toHaveText([/mysql-1in \d+ pieces/, /mysql-2whole/]);
+  await expect(page.locator('.txn-pieces')).toHaveText([
+    /mysql-1in \d+ pieces/,
+    /mysql-2in a single transaction/,
+  ]);
 });
 
 test('the label of a wait covers no padlock and no other label @full', async ({ page }) => {

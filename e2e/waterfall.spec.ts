@@ -125,7 +125,7 @@ test('Worst lag and the palette explain a lag that is over, until an action take
   await openAt(page, 'a-store-dies', '6s');
   await page.getByRole('button', { name: 'Peak lag' }).click();
   await expect(answer(page)).toHaveText(why);
-  await page.locator('.waterfall header').getByRole('button').click();
+  await page.locator('.waterfall header').getByRole('button', { name: 'Clear selection' }).click();
   await expect(answer(page)).toHaveCount(0);
   await typeIntoPalette(page, 'Explain the peak lag');
   await expect(answer(page)).toHaveText(why);

@@ -30,7 +30,7 @@ test('a switch acts in the frame and is answered; Start again restores the run, 
   await expect(switchAt(page, 0)).toHaveText('Restart store 1');
   await expect(page.locator('.lesson-faults')).toHaveText('store 1: down');
   await expect(leader).toContainText(/Store [2-5]/);
-  await expect(page.locator('[data-caption]')).toContainText(/leads, and store.3 relays/);
+  await expect(page.locator('[data-caption]')).toContainText(/is the leader, and store.3 is relaying/);
   await expect(page.locator('[data-pointed]')).toContainText('Store 3');
   await expect(page.locator('[data-lesson]')).toHaveAttribute('data-stop');
   expect((await axeOn(page).analyze()).violations).toEqual([]);
