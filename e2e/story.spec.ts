@@ -36,7 +36,7 @@ freshTest('A store dies shows the crash, and what it cost', { tag: '@quick' }, a
   await expect(caption(page)).toContainText('Six writes stalled, the slowest for 1.3 s.');
   await expect(page.getByRole('row', { name: /^Stalled writes 6 none$/ })).toBeVisible();
   await page.keyboard.press('ArrowLeft');
-  await expect(caption(page)).toContainText('two votes of three');
+  await expect(caption(page)).toContainText('two of three votes');
 });
 
 test('each verb is answered with its steps and a measured sentence @full', async ({ page }) => {
