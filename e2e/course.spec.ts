@@ -18,7 +18,7 @@ test('a question stands between two stops, has a link, and replies to each guess
   await open(page, '#/design/basics/5?stop=2');
   for (const [guess, reply] of [
     ['Half', /^Not quite.*“All of it”.*“Half”.*a split does not move anything/],
-    ['All of it', /^Right/],
+    ['All of it', /^Correct/],
   ] as const) {
     await expectStop(page, 2);
     await goButton(page).click();
