@@ -65,7 +65,15 @@ test('a message is found by its batch, Region and label, also while it is in fli
     ),
   );
   const contentOf = (seq: number, region = 2) => delivered.contentOf({ seq, region, label: 'append' }, WORLD);
-  expect(contentOf(1)).toEqual({ term: 6, index: 11, entries: 2, commit: 10, reject: false, others: 3 });
+  expect(contentOf(1)).toEqual({
+    type: 'MsgApp',
+    term: 6,
+    index: 11,
+    entries: 2,
+    commit: 10,
+    reject: false,
+    others: 3,
+  });
   expect(contentOf(99)).toMatchObject({ index: 50, others: 0 });
   expect([contentOf(2), contentOf(1, 6)]).toEqual([null, null]);
   delivered.clear();
