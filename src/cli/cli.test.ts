@@ -51,7 +51,7 @@ describe('lists', () => {
   });
 
   test('the library is listed by topic, and searched by words', async () => {
-    expect((await cli(['list'])).out).toMatch(/^First steps\n {2}a-store-dies +A store dies\n/);
+    expect((await cli(['list'])).out).toMatch(/^First steps\n {2}healthy-cluster +A healthy cluster\n/);
     expect((await cli(['list', 'partial', 'recovery'])).out).toMatch(/^ckpt-view-fails\n/);
     const [first] = JSON.parse((await cli(['list', 'tikv#12573', '--json'])).out) as object[];
     expect(first).toEqual(libraryList().find(({ id }) => id === 'h2-flush-too-late'));

@@ -34,14 +34,16 @@ const REGIONS_MAX = 500;
 /** A moment is played about six times, so no drawn story has more load than the first screen. Production timers run for longer. */
 const REQUESTS_PER_S = { watchable: 30, real: 10 };
 
+/** The seeds of past failures select a scenario by its index, so the scenario without a script, which has its own tests, stays out. */
 const CHEAP = libraryList()
+  .filter(({ id }) => id !== 'healthy-cluster')
   .map(({ id }) => storyOf(id))
   .filter((story) => !isImportedScenario(story) && readGolden(story.id).events <= EVENTS_MAX)
   .filter(({ cluster }) => cluster.splitKeys.length < REGIONS_MAX);
 const PATHS = PUBLISHED_DESIGN_IDS.flatMap((design) =>
   stepsOfLearningPath(design).map((place) => must(scenarioOfLesson(place), 'a step')),
 );
-/** The first screen is drawn as often as all the paths. */
+/** The introductory scenario is drawn as often as all the paths. */
 const STORIES = [...CHEAP, ...PATHS, ...PATHS.map(() => storyOf('a-store-dies'))];
 
 const PLAN = fc.record({

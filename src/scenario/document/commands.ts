@@ -45,6 +45,8 @@ export interface OriginalScenario extends ScenarioDoc {
    * these are that release's commands.
    */
   readonly script?: readonly ScenarioCommand[];
+  /** True if this is a built-in scenario, as opposed to a user's document that only has its ID. */
+  readonly isBuiltIn?: true;
 }
 
 /** Returns a predicate for whether a user added a command to the `original` scenario. It is always false if the original is unknown. */

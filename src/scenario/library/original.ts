@@ -27,7 +27,7 @@ export function originalScenarioOf(
   }
   // `script` also lists the story's built-in commands that a user's action has removed, since undoing that action brings them back.
   const droppedCommands = story.commands.filter(absentCommandPredicate(scenario.commands));
-  return { ...story, script: [...script, ...droppedCommands] };
+  return { ...story, script: [...script, ...droppedCommands], isBuiltIn: true };
 }
 
 /** True if a document has captions, and they are not those of a story of the library. */

@@ -350,7 +350,8 @@ export class Controller {
       // Pressing a switch in a lesson's exercise drops the later commands on purpose, so the page need not report that.
       const isRewriteIntended = gesture !== undefined && gesture === lesson?.press;
       const document = { ...history.present.document, commands: actionResult.value.commands };
-      const ended = keeps === 'nothing' ? builtInScriptPaths(history.present) : [];
+      const ended =
+        keeps === 'nothing' ? builtInScriptPaths(history.present, this.store.getState().original) : [];
       const edit = { document, names: isRewriteIntended ? ['commands'] : ended, gesture };
       this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment) });
       this.showCommands(actionResult.value);

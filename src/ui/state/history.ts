@@ -8,9 +8,9 @@ import {
 } from '../../scenario/document/authorship.ts';
 import type { AuthoredDocument, Authorship } from '../../scenario/document/authorship.ts';
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
+import { absentCommandPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { topicOfStory } from '../../scenario/library/catalogue.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
 import type { KeptTries } from '../../scenario/document/tries.ts';
 
@@ -62,9 +62,15 @@ export interface Edit {
 }
 
 /** Returns the paths of a built-in scenario's scripted commands. They are not the user's work, so a click may drop them without a notice. */
-export function builtInScriptPaths({ document, clicks }: AuthoredDocument): string[] {
-  if (topicOfStory(document.id) === undefined) return [];
-  return document.commands.flatMap((_, index) => (clicks.includes(index) ? [] : `commands.${index}`));
+export function builtInScriptPaths(
+  { document, clicks }: AuthoredDocument,
+  original: OriginalScenario | null,
+): string[] {
+  if (original?.isBuiltIn !== true) return [];
+  const isUsers = absentCommandPredicate(original.commands);
+  return document.commands.flatMap((command, index) =>
+    clicks.includes(index) || isUsers(command) ? [] : `commands.${index}`,
+  );
 }
 
 /** Returns the undo history of a newly opened document. Each action that the user added can be undone, unless captions describe it. */
