@@ -191,7 +191,7 @@ const LABELS = {
   store: 'store',
   stores: 'stores',
   term: 'term',
-  tide: 'tide',
+  tide: 'watermarks',
   timestamps: 'timestamps',
   to: 'to',
   toAgree: 'needed',

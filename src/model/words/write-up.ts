@@ -14,7 +14,7 @@ export interface ClusterCounts {
 
 /** The English strings of an incident's write-up. */
 export const writeUpWordsEn = {
-  title: (incident: string) => `Incident report: ${incident}`,
+  title: (incident: string) => `Incident: ${incident}`,
   noIncident: 'No incident',
   ruleOff: (rule: string) => `disable ${rule}`,
   headings: {

@@ -80,7 +80,7 @@ export function ServersTool() {
 function CardRow({ name, children }: { name: string; children: ReactNode }) {
   return (
     <section aria-label={name} className="flex gap-x-2 gap-y-1 pt-[4px] last:pb-[4px] max-tablet-sm:flex-col">
-      <h3 className="shrink-0 pt-px text-xs font-semibold break-words tablet-sm:w-[64px]">{name}</h3>
+      <h3 className="shrink-0 pt-px text-xs font-semibold break-words tablet-sm:w-[80px]">{name}</h3>
       <div className="flex min-w-0 flex-1 flex-wrap gap-[4px]">{children}</div>
     </section>
   );

@@ -20,7 +20,7 @@ export const stories = {
     `There is also an action ${id}. To try it in a scenario, type it into “Find an action”.`,
   bestFirst: 'Sorted by relevance.',
   fiveDesigns: 'Five designs',
-  itsStories: 'Related scenarios',
+  itsStories: 'Related',
   storiesOf: (design: string) => `Related scenarios: ${design}`,
   inOrder: 'Related scenarios, in the suggested order.',
   source: (name: string) => name,
@@ -36,7 +36,7 @@ export const stories = {
       name: 'TiCDC event streaming',
       question: 'What if captures crash?',
       figure: 'Peak checkpoint lag',
-      own: 'captures crash',
+      own: 'with crashes',
       baseline: 'no crash',
     },
     undo: {

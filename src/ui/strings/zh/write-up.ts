@@ -2,7 +2,7 @@ import { formatRoundedMs } from '../../../model/words/amounts.ts';
 import type { WriteUpWords } from '../../../model/words/write-up.ts';
 
 export const writeUpZh: WriteUpWords = {
-  title: (incident) => `故障报告：${incident}`,
+  title: (incident) => `故障：${incident}`,
   noIncident: '没有故障',
   ruleOff: (rule) => `关闭 ${rule}`,
   headings: {
