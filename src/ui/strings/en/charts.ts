@@ -15,7 +15,7 @@ export const latency = {
 
 export const range = {
   table: 'Metrics for the range',
-  heads: 'Selected range vs. preceding range',
+  heads: 'Selected vs. before',
   selected: 'Selected',
   inView: 'In view',
   select: 'Select this range',
