@@ -29,16 +29,8 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
   test.slow();
   await open(page, '#/');
   await page.getByRole('link', { name: /Raftide/ }).click();
-  await click(
-    page,
-    'Cluster builder',
-    '+ zone',
-    '+ zone',
-    'More replicas',
-    'More replicas',
-    'Bank transfers',
-    'Kafka',
-  );
+  await page.getByRole('dialog').getByRole('button', { name: 'Cluster builder' }).click();
+  await click(page, '+ zone', '+ zone', 'More replicas', 'More replicas', 'Bank transfers', 'Kafka');
   await ran(page);
 
   const slider = await boxOf(page.getByRole('slider', { name: 'Round trip from the clients to AZ 5' }));

@@ -209,7 +209,7 @@ freshTest('a comparison leads with the time without service @full', async ({ pag
     /^The variant is worse in 3 of 3 pairs of runs: writes are unavailable for [\d.]+ s/,
     { timeout: 60_000 },
   );
-  await expect(tool.locator('[data-result]')).toHaveText([/^OK/, 'Degraded']);
+  await expect(tool.locator('[data-result]')).toHaveText([/^OK/, 'Writes unavailable']);
   const waiting = tool.getByRole('row', { name: /^Failed · still waiting/ });
   await expect(waiting.getByRole('cell')).toHaveText(['0 · 0', /^0 · [1-9]/]);
   const painted = await watchPaintedWords(page);

@@ -24,11 +24,11 @@ for (const [name, width, height, letters] of partOf([
       await expect(page.getByRole('tablist')).toBeHidden();
       await expect(page.getByRole('button', { name: /^Shortened/ })).toBeVisible();
       await page.keyboard.press('ArrowRight');
-      await expect(page.locator(caption)).toContainText('needs two votes');
+      await expect(page.locator(caption)).toContainText('needs two of three votes');
       await page.keyboard.press('ArrowRight');
       await expect(page.locator(caption)).toContainText('No writes were lost');
       await page.keyboard.press('ArrowLeft');
-      await expect(page.locator(caption)).toContainText('needs two votes');
+      await expect(page.locator(caption)).toContainText('needs two of three votes');
       await page.mouse.move(300, 300);
       await page.mouse.move(320, 320);
       await expect(page.locator('.story-play')).toBeVisible();
