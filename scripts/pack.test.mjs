@@ -304,7 +304,7 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
         await page.locator('output:not(:empty)').nth(1).waitFor();
         const quoted = await page.locator('output').allTextContents();
         expect(quoted).toEqual([
-          expect.stringMatching(/^You killed store 1\. .*waited/),
+          expect.stringMatching(/^You killed store 1\. .*stalled/),
           expect.stringMatching(/^You killed capture B\. .* s behind\.$/),
         ]);
         for (const [i, sentence] of quoted.entries()) {
