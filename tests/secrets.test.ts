@@ -89,3 +89,36 @@ test('nor does a password that is set like a field', async () => {
   const link = await linkOf(STORY, { at: null, selection: null, versus: formatChanges(changes) });
   expect(JSON.stringify([applyVariantChanges(STORY, changes), link])).not.toMatch(MARK);
 });
+
+test.each([
+  "CREATE SOURCE s WITH (connector='kafka', properties.sasl.password='Zq9 '' Zq9', topic='t')",
+  "create user u with password 'Zq9'",
+  "CREATE SECRET s WITH (backend = 'meta') AS 'Zq9'",
+  "CREATE SINK s FROM v WITH (s3.secret.key = 'Zq9')",
+  "ALTER USER root IDENTIFIED WITH mysql_native_password BY 'Zq9'",
+  `ALTER USER root IDENTIFIED BY "Zq9"`,
+  "SET PASSWORD FOR root = PASSWORD('Zq9')",
+])('nor does one in the SQL statement %s', async (text) => {
+  const typed = `sql text=${JSON.stringify(text)}`;
+  const changes = { ...NO_VARIANT_CHANGES, do: [`at=1s ${typed}`] };
+  const scenario = { ...STORY, commands: [{ at: 1, do: 'sql', text } as const] };
+  const outputs = [
+    parseAction(typed),
+    parseActionObject({ do: 'sql', text }),
+    parseTry(typed, 0),
+    applyVariantChanges(STORY, changes),
+    parseScenario(omitDefaults(scenario)),
+    await linkOf(scenario),
+    await linkOf(STORY, { at: null, selection: null, versus: formatChanges(changes) }),
+  ];
+  expect(JSON.stringify(outputs)).not.toMatch(MARK);
+  expect(parseAction(typed)).toEqual({ ok: false, error: expect.stringContaining('secrets are rejected') });
+});
+
+test.each([
+  "CREATE MATERIALIZED VIEW tokens AS SELECT * FROM feed WHERE token = 'a'",
+  "SET query_policy = 'latest'",
+  "ALTER SYSTEM SET barrier_interval_ms TO '500'",
+])('the SQL statement %s has no secret', (text) => {
+  expect(parseActionObject({ do: 'sql', text })).toEqual({ ok: true, value: { do: 'sql', text } });
+});

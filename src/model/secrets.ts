@@ -1,6 +1,6 @@
 import { MODELED_PARAMETERS } from './sink-parameters.ts';
 
-/** Finds and removes credentials in URIs. A link carries the whole document, so it would hand them to everybody who opens it. */
+/** Finds and removes credentials in URIs and SQL. A link carries the whole document, so it would hand them to everybody who opens it. */
 
 /**
  * Matches the names of secret URI parameters, in lower case and without separators. TiCDC masks by the same words (tiflow:
@@ -23,6 +23,15 @@ const NAME_WITH_AT = /^(?:sasl-[\w-]+|ssl-\w+|ca|cert|key|schema-registry|[\w-]+
 const MODELED_NAMES = new Set(Object.values(MODELED_PARAMETERS).join(' ').split(' ').filter(Boolean));
 /** Matches a URI parameter that `--set` or `--over` assigns like a field, such as `sink.worker-count=4`. */
 const PARAMETER_AS_FIELD = /(?<=\bsink\.)([\w-]{1,64}=)([^\n]*?(?=["'](?:\s|$))|\S+)/g;
+/** Matches the start of a SQL statement up to the quote that opens its first secret. No view's definition can have one. */
+const SQL_BEFORE_SECRET =
+  /^\s*(?:(?:create|alter)\s+secret\b[^']*|(?:create(?!\s+materialized\b)|alter|set|grant)\b.{0,8192}?(?:(?:passw|secret|token|credential|access[._]key)[\w.]{0,64}(?:\s+for\s+\S+)?\s*(?:=|\bto\b)?|identified\s+(?:with\s+\w+\s+)?by)\s*(?:e|password\s*\(\s*)?)(?=\\?['"](?!'$))/is;
+
+/** Cuts a SQL statement off at its first secret. Raftide cannot run any statement that has one, so the rest is not needed. */
+export function withoutSecretsInSql(statement: string): string {
+  const start = SQL_BEFORE_SECRET.exec(statement)?.[0];
+  return start === undefined ? statement : `${start}''`;
+}
 
 /** The URI without its password and its secret parameters. An empty value is no secret. The scheme may be missing. */
 export function withoutSecrets(uri: string): string {
@@ -43,7 +52,8 @@ export function withoutSecrets(uri: string): string {
 }
 
 /** {@link withoutSecrets} for every URI in a text, such as a caption or a command line. */
-export function withoutSecretsInText(text: string): string {
+export function withoutSecretsInText(given: string): string {
+  const text = given.replace(/(?<=\b(?:text|sql)\s*=\s*\\?["']?)[a-z].*/is, withoutSecretsInSql);
   const cleaned = text.includes('sink.')
     ? text.replaceAll(PARAMETER_AS_FIELD, (pair, name: string) => (isSecret(name + 'x') ? name : pair))
     : text;
@@ -106,12 +116,12 @@ export function errorWithoutSecrets(text: string, error: string): string {
   if (rests.length > 0 && !repeatsSecret && !/["=]/.test(error)) return error;
   // Keep the flag or the action with which the error begins.
   const place = /^(?:--[a-z]+|try\b|[a-z]+[A-Z]\w*(?=:))/.exec(error)?.[0];
-  return place === undefined ? SECRET_IN_URI_ERROR : `${place}: ${SECRET_IN_URI_ERROR}`;
+  return place === undefined ? SECRET_ERROR : `${place}: ${SECRET_ERROR}`;
 }
 
 /** The error for a URI with a secret. It says what to do, and never repeats the secret. */
-export const SECRET_IN_URI_ERROR =
-  'URIs with secrets are rejected, because links can be shared; remove the password, key or token';
+export const SECRET_ERROR =
+  'secrets are rejected, because links can be shared; remove the password, key or token';
 
 /** Removes the password from a URI without its scheme. People paste passwords unescaped, so one may contain `/`, `?`, `#` and `@`. */
 function withoutPassword(rest: string): string {

@@ -84,8 +84,8 @@ test.each([
   ['mysql://db/?write-timeout=soon', 'write-timeout: expected a duration such as 30s'],
   ['oracle://db', 'unsupported scheme: oracle'],
   ['nonsense', 'expected scheme://host/path?parameters'],
-  ['mysql://root:hunter2@db/', 'URIs with secrets are rejected'],
-  ['s3://b/p?protocol=csv&secret-access-key=hunter2', 'URIs with secrets are rejected'],
+  ['mysql://root:hunter2@db/', 'secrets are rejected'],
+  ['s3://b/p?protocol=csv&secret-access-key=hunter2', 'secrets are rejected'],
 ])('refuses %s', (uri, words) => {
   const result = parseSinkUri(uri);
   expect(result.ok).toBe(false);

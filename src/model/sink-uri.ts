@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { ProcessId } from './ids.ts';
-import { SECRET_IN_URI_ERROR, withoutSecrets } from './secrets.ts';
+import { SECRET_ERROR, withoutSecrets } from './secrets.ts';
 import {
   parseGoBool,
   parseGoDurationUs,
@@ -132,7 +132,7 @@ const RESERVED_HOST_PATTERN = /^(?:r-)?(?:store|pd|etcd|capture|client|consumer)
 
 /** Parses a sink URI. An error begins with the real product's error code, if it has one. */
 export function parseSinkUri(uri: string): Result<SinkSpec> {
-  if (withoutSecrets(uri) !== uri) return fail(SECRET_IN_URI_ERROR);
+  if (withoutSecrets(uri) !== uri) return fail(SECRET_ERROR);
   const parts = URI_PATTERN.exec(uri);
   if (parts === null) return fail('CDC:ErrSinkURIInvalid: expected scheme://host/path?parameters');
   const [, given = '', authority = '', path = '', query = ''] = parts;

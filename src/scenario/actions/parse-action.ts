@@ -2,7 +2,7 @@ import { safeParse } from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action, TimedCommand } from '../../model/command.ts';
-import { errorWithoutSecrets, SECRET_IN_URI_ERROR } from '../../model/secrets.ts';
+import { errorWithoutSecrets, SECRET_ERROR } from '../../model/secrets.ts';
 import { whySinkUriRefused } from '../../model/sink-advice.ts';
 import { parseDuration, US_PER_S } from '../../model/time.ts';
 import { isCommandLine, readCommandLine } from './command-lines.ts';
@@ -29,7 +29,7 @@ export function parseActionObject(json: unknown): Result<Action> {
   const parsed = safeParse(actionSchema, json, { abortEarly: true });
   if (!parsed.success) return fail(`${kind}: ${formatIssue(parsed.issues[0], 'action')}`);
   const [secret] = dropSecrets(parsed.output).dropped;
-  if (secret !== undefined) return fail(`${kind}: ${secret}: ${SECRET_IN_URI_ERROR}`);
+  if (secret !== undefined) return fail(`${kind}: ${secret}: ${SECRET_ERROR}`);
   const sinkError = 'sink' in parsed.output ? whySinkUriRefused(parsed.output.sink) : null;
   return sinkError === null ? ok(parsed.output) : fail(`${kind}: sink: ${sinkError}`);
 }
