@@ -119,7 +119,7 @@ export interface RaftMessageRow {
 
 /** What a Raft message carries. The fields are those of etcd's `raftpb.Message`. */
 export interface RaftMessageContent {
-  /** The message's real name, such as `MsgApp`. */
+  /** The message's name in TiKV, such as `MsgAppend`. */
   readonly type: string;
   readonly term: number;
   readonly index: number;

@@ -66,7 +66,7 @@ test('a message is found by its batch, Region and label, also while it is in fli
   );
   const contentOf = (seq: number, region = 2) => delivered.contentOf({ seq, region, label: 'append' }, WORLD);
   expect(contentOf(1)).toEqual({
-    type: 'MsgApp',
+    type: 'MsgAppend',
     term: 6,
     index: 11,
     entries: 2,

@@ -7,6 +7,7 @@ import type { DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { isRaftMessageRejected, messageDeliveryFlags, raftLabel } from '../servers/in-flight-messages.ts';
+import { tikvRaftNameOf } from '../servers/message-names.ts';
 
 const BATCHES_KEPT = 512;
 /** The most messages returned per Region. The page shows one exchange at a time in a Region's column, so a few are enough to choose from. */
@@ -51,7 +52,7 @@ export class RecentRaftBatches {
     if (message === undefined) return null;
     const { type, term, index, entries, commit, reject, snapshot } = message;
     return {
-      type,
+      type: tikvRaftNameOf(type) || type,
       term,
       index: snapshot?.index ?? index,
       entries: entries.length,
