@@ -173,3 +173,14 @@ test('a real value is converted for the run, on either timers and in a scaled-do
   expect(Object.values(RUNS).map(limitAfter)).toEqual([1_200, 120, 1_200, 120, 120, 6]);
   expect(simulatedValueOf('cdc.min-ts-interval', 5_000_000, aStoreDiesStory)).toBe(1_000_000);
 });
+
+test('a store that was pasted without its ID is a placeholder', () => {
+  const hosts = [1, 2, 3, 4].map((i) => `  - host: 10.0.0.${i}\n`).join('');
+  const topology = clusterFromTexts(`pd_servers:\n  - host: 10.0.0.9\ntikv_servers:\n${hosts}`);
+  const deletionIn = (scenario: ScenarioDoc) => {
+    const { commands } = orThrow(parseTry(`deleteStore store=${storeIdsOf(scenario.cluster)[0]}`, 0));
+    return runbookOf(commands, scenario, runbookWordsEn)?.steps[0];
+  };
+  expect(deletionIn(must(scenarioOfImportedCluster(topology).scenario, 'a run'))).toMatch(/delete <id of /);
+  expect(deletionIn(PASTED)).toMatch(/delete \d+$/);
+});

@@ -110,6 +110,7 @@ export function scenarioOfImportedCluster(
         az: idOf(zoneOfStore(id, imported)),
         ...(Object.keys(labelsOf(id)).length > 0 ? { labels: labelsOf(id) } : {}),
         ...(imported.stores.has(id) && !pasted.stores.has(id) ? {} : { realId: id }),
+        ...(pasted.stores.get(id)?.lacks?.id === true ? { isIdAssumed: true } : {}),
         ...spaceOf(id, disks, imported),
         ...storeLimitOverrides(limits, id, leaving.includes(id)),
         ...(down.includes(id) ? { down: true } : {}),

@@ -9,8 +9,7 @@ export const runbookWordsEn = {
     risingWave: 'For RisingWave 3.0 with separate meta, compute and frontend nodes.',
   },
   placeholders: 'Replace the parts in angle brackets, and run one line at a time.',
-  confirmStores:
-    'Store IDs come from the paste, and are made up if it had none. Confirm them with `pd-ctl store`.',
+  confirmStores: 'Store IDs come from the pasted output. Confirm them with `pd-ctl store`.',
   sqlLines: 'Run the lines that end in a semicolon in a SQL client.',
   dataLoss: (how: string) => `DATA LOSS: ${how}`,
   loss: {

@@ -73,7 +73,7 @@ export function runbookOf(
   };
 }
 
-/** True if a command names a store by number. A paste without IDs, such as a topology file, has made-up ones. */
+/** True if a command names a store by number. */
 function namesPastedStore(lines: Lines): boolean {
   return lines.some((line) => /^pd-ctl .*(?:delete |scheduler[ -]|failed-stores )\d/.test(line));
 }

@@ -196,6 +196,8 @@ export interface StoreSpec {
   readonly offline?: boolean;
   /** The store's id in the real cluster from which the document was imported. It has this id in the run too. */
   readonly realId?: number;
+  /** Whether the pasted output had no ID for the store, so that `realId` was made up. A runbook then prints a placeholder. */
+  readonly isIdAssumed?: boolean;
 }
 
 /** These fields describe a Region at the start of the run. Replicas are identified by their store IDs. */

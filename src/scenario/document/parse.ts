@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { formatArgument } from '../../model/arguments.ts';
-import { SECRET_IN_URI_ERROR } from '../../model/secrets.ts';
+import { SECRET_ERROR } from '../../model/secrets.ts';
 import { parseJson } from './json.ts';
 import type { Authorship } from './authorship.ts';
 import { sortCommands } from './commands.ts';
@@ -102,7 +102,7 @@ export function parseEditedScenario(json: unknown): Result<ScenarioDoc> {
   const parsed = parseScenario(json);
   return parsed.droppedSecrets === undefined
     ? parsed
-    : fail(`${parsed.droppedSecrets.join(', ')}: ${SECRET_IN_URI_ERROR}`);
+    : fail(`${parsed.droppedSecrets.join(', ')}: ${SECRET_ERROR}`);
 }
 
 /** Like {@link parseScenario}, for JSON text. `source` names the text in error messages. */

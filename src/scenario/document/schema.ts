@@ -97,6 +97,7 @@ const store = strictObjectSchema({
   offline: v.exactOptional(booleanSchema),
   rawResolvedTs: v.exactOptional(enumSchema(RAW_RESOLVED_TS)),
   realId: v.exactOptional(amountSchema),
+  isIdAssumed: v.exactOptional(booleanSchema),
 });
 const storeIds = (min: number) => listSchema(numericIdSchema, LIMITS.replicas, min);
 const region = strictObjectSchema({

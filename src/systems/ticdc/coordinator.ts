@@ -18,6 +18,12 @@ import type { ReplicationSet } from './replication-set.ts';
 import type { Roster } from './roster.ts';
 import { spansOf } from './span.ts';
 import { balance, drainMoves, placeAbsent, type Placement } from './schedulers.ts';
+import {
+  NO_WATERMARKS,
+  withConnectionLost,
+  withWatermarkAnswered,
+  withWatermarkSent,
+} from './sinks/watermark.ts';
 import { Syncpoints } from './syncpoint.ts';
 import type { OwnerWaits } from './waits.ts';
 
@@ -27,12 +33,6 @@ export interface OwnerMessage {
   readonly to: ProcessId;
   readonly message: OwnerToAgent;
 }
-import {
-  NO_WATERMARKS,
-  withConnectionLost,
-  withWatermarkAnswered,
-  withWatermarkSent,
-} from './sinks/watermark.ts';
 
 /**
  * The owner's scheduler for one changefeed (tiflow: cdc/scheduler/internal/v3/coordinator.go). It keeps each span on exactly

@@ -55,9 +55,10 @@ export const tiup = (verb: string, process: string) =>
 export const cdcCli = (command: string, { isRaw }: RealCluster) =>
   isRaw ? `tikv-cdc cli ${command} --pd <PD>` : `cdc cli ${command} --server <a capture>`;
 
-/** Returns a store's real ID if the cluster was pasted, and otherwise a placeholder. */
+/** Returns a store's real ID if it was pasted with the cluster, and otherwise a placeholder. */
 export function storeIdOf(store: number, { scenario }: RealCluster): string {
-  return String(storeSpecOf(scenario.cluster, store)?.realId ?? `<id of store-${store}>`);
+  const { realId, isIdAssumed = false } = storeSpecOf(scenario.cluster, store) ?? {};
+  return realId === undefined || isIdAssumed ? `<id of store-${store}>` : String(realId);
 }
 
 /** Returns a zone's real label if the cluster was pasted with its names, and otherwise a placeholder. */

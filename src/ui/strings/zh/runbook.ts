@@ -9,7 +9,7 @@ export const runbookZh: RunbookWords = {
     risingWave: '适用于 meta、compute 和 frontend 节点分开部署的 RisingWave 3.0。',
   },
   placeholders: '请替换尖括号中的内容，并逐行执行。',
-  confirmStores: 'store ID 来自粘贴的内容；若其中没有 ID，则为自动编号。请用 `pd-ctl store` 确认。',
+  confirmStores: 'store ID 来自粘贴的内容，请用 `pd-ctl store` 确认。',
   sqlLines: '以分号结尾的行需在 SQL 客户端中执行。',
   dataLoss: (how) => `数据丢失：${how}`,
   loss: {
