@@ -25,6 +25,7 @@ const SIM = 'src/sim/';
 const RAFT = 'src/raft/';
 const FAULTS = 'src/faults/';
 const CHECKS = 'src/checks/';
+const TRACKS = 'src/tracks/';
 const SCENARIO = 'src/scenario/';
 const DUMP = 'src/dump/';
 const HUNT = 'src/hunt/';
@@ -59,7 +60,7 @@ const UI_ROWS = [
   ['glossary', 'actions', 'causes', 'lanes', 'image'],
   ['stage'],
   ['tide', 'chart'],
-  ['pictures', 'reads', 'transactions', 'transport', 'trade-off'],
+  ['pictures', 'reads', 'transactions', 'transport', 'trade-off', 'tracks'],
   ['panels', 'streams', 'recovery', 'cluster', 'tries', 'waterfall'],
   ['story'],
   ['breaking'],
@@ -74,6 +75,7 @@ const BELOW_UI = [
   BASE,
   MODEL,
   FAULTS,
+  TRACKS,
   SCENARIO,
   DUMP,
   HUNT,
@@ -108,9 +110,11 @@ const listed = [
   { path: RAFT, may: [BASE], pure: true },
   { path: FAULTS, may: [BASE, MODEL], pure: true },
   { path: CHECKS, may: [BASE, MODEL], packages: ['sorted-btree'], pure: true },
+  // The Timeline's drawing, which the page, the incident report and the command line share.
+  { path: TRACKS, may: [BASE, MODEL], pure: true },
   {
     path: SCENARIO,
-    may: [BASE, MODEL],
+    may: [BASE, MODEL, TRACKS],
     packages: ['valibot', '@valibot/to-json-schema', BYTES, 'fastest-levenshtein', 'jsonc-parser'],
     pure: true,
   },
@@ -170,7 +174,7 @@ const listed = [
     packages: ['react', 'react-dom', 'devalue', BYTES],
   },
   // What the package and the command line share.
-  { path: HEADLESS, may: [BASE, MODEL, FAULTS, CHECKS, SCENARIO, ENGINE, DUMP], pure: true },
+  { path: HEADLESS, may: [BASE, MODEL, FAULTS, CHECKS, TRACKS, SCENARIO, ENGINE, DUMP], pure: true },
   {
     path: 'src/package/',
     may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO, HUNT, DUMP, HEADLESS],
@@ -188,6 +192,7 @@ const listed = [
     may: [
       BASE,
       MODEL,
+      TRACKS,
       ENGINE,
       SCENARIO,
       DUMP,

@@ -7,6 +7,7 @@ import type { Frame, RunState } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatMapWindow } from '../model/heat.ts';
+import type { Tracks, TracksQuery } from '../model/tracks.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
 import type { WriteAndLagWindow, RaftMessageRow } from '../model/journal.ts';
@@ -201,6 +202,8 @@ export interface Engine {
   series(from: SimTime, to: SimTime, points: number): SeriesWindow;
   /** Returns a heat map of the key space over time, up to the latest time computed; empty without the `history` option. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow;
+  /** Returns the Timeline's tracks for a time range, at most up to the latest time computed. Needs the `history` option. */
+  tracks(query: TracksQuery): Tracks;
   trace(filter: TraceFilter): TraceWindow;
   /** Returns the writes and checkpoints between two times, at most up to the latest time computed. Needs the `history` option. */
   journal(from: SimTime, to: SimTime): WriteAndLagWindow;

@@ -8,6 +8,7 @@ import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatMapWindow } from '../model/heat.ts';
+import type { Tracks, TracksQuery } from '../model/tracks.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec, UserWriteProgress } from '../model/experiment.ts';
 import type {
@@ -74,6 +75,8 @@ import { measureTimeRange } from './figures/range.ts';
 import { summarizeTimeRange, type RunWithMeasurements } from './figures/summary.ts';
 import { findPrepareMergeTime } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
+import { tracksOf } from './tracks/query.ts';
+import { TrackRecorder } from './tracks/recorder.ts';
 import type { LagSampleRef, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
 /** The most queue items that one `step` handles in search of the next message or tick, before it assumes that there is none. */
@@ -86,6 +89,7 @@ interface History {
   readonly selfTest: ReplaySelfTest;
   readonly journal: WriteAndLagJournal;
   readonly delivered: RecentRaftBatches;
+  readonly tracks: TrackRecorder;
 }
 
 /** Builds the cluster of a document, and returns an engine core at time 0. Fails with a one-line message if the cluster cannot be built. */
@@ -144,6 +148,7 @@ export class EngineCore implements Omit<
             hasReadWorkloads(run.scenario) ? new ReadHistory(run.scenario) : null,
           ),
           delivered: new RecentRaftBatches(),
+          tracks: new TrackRecorder(),
         }
       : null;
     this.listen();
@@ -451,6 +456,12 @@ export class EngineCore implements Omit<
     return this.analysisHistory.analysis.heat.window(from, to, columnsMax, bandsMax);
   }
 
+  tracks(query: TracksQuery): Tracks {
+    const { journal, tracks: recorder } = this.past;
+    const { analysis } = this.analysisHistory;
+    return tracksOf({ scenario: this.document, recorder, journal, analysis, until: this.newestAt }, query);
+  }
+
   /** Returns the trace records that match `filter`. Without `describe`, the filter's text is matched only against event kinds. */
   search(filter: TraceSearch, describe?: DescribeEvent): TraceWindow {
     if (this.history === null) return { records: [], matched: 0, oldestKept: this.traceLength };
@@ -674,6 +685,7 @@ export class EngineCore implements Omit<
     history.replayCheck.truncate(run.world.traceLength);
     history.trace.truncate(run.world.traceLength);
     history.journal.truncate(run);
+    history.tracks.truncate(run);
     history.keyframes.truncate(run);
     this.analysisHistory.cut(run, history.keyframes);
   }
@@ -685,6 +697,7 @@ export class EngineCore implements Omit<
       const isNewRecord = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
       history?.trace.note(record, isNewRecord);
       if (isNewRecord) history?.journal.note(record);
+      if (isNewRecord) history?.tracks.note(record);
       if (isNewRecord) this.onRecord?.(record);
       if (this.waiting?.onRecord(record) === true) run.halt();
     };
@@ -696,10 +709,16 @@ export class EngineCore implements Omit<
     if (history !== null) {
       run.world.onDelivered = (batch, forecast) => history.delivered.note(batch, forecast, run.world);
       history.journal.follow(run);
+      const { onStep } = run;
+      run.onStep = () => {
+        onStep?.();
+        history.tracks.onStep(run);
+      };
     }
     run.onSampled = () => {
       this.prints.note(run.world.now, run.world.fingerprint);
       history?.journal.sample(run);
+      history?.tracks.sample(run);
       if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
     };
   }

@@ -1,4 +1,4 @@
-import type { ProcessId } from './ids.ts';
+import type { ProcessId, RegionId } from './ids.ts';
 import type { Outcome } from './outcome.ts';
 import type {
   CauseStatement,
@@ -77,6 +77,29 @@ export function innermostChainLink<K extends WaitChainLink[0]>({ chain }: Pick<C
   return chain.findLast(
     (link): link is Extract<WaitChainLink, readonly [K, ...unknown[]]> => link[0] === kind,
   );
+}
+
+/** Returns the Region that a root cause or a link of a chain of waits is about; null if it is about none. */
+export function regionNamedBy(statement: RootCauseStatement | WaitChainLink): RegionId | null {
+  switch (statement[0]) {
+    case 'cause.hot-region':
+    case 'cause.no-leader':
+    case 'cause.merging':
+    case 'via.resolved-ts':
+    case 'via.region':
+    case 'via.leader':
+    case 'via.majority':
+    case 'via.replicas':
+      return statement[1];
+    case 'cause.former-leader':
+    case 'cause.applying':
+    case 'cause.scan':
+    case 'cause.scan-queued':
+    case 'via.lock':
+      return statement[2];
+    default:
+      return null;
+  }
 }
 
 /** Something that is waiting now, such as writes or a changefeed, with the cause. */

@@ -376,6 +376,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   raftMessage: EngineCalls['raftMessage'] = async (name) => this.engine.raftMessage(name);
   sorter: EngineCalls['sorter'] = async (...args) => this.engine.sorter(...args);
   delivered: EngineCalls['delivered'] = async (after, preferred) => this.engine.delivered(after, preferred);
+  tracks: EngineCalls['tracks'] = async (query) => this.engine.tracks(query);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
   spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => {

@@ -15,6 +15,7 @@ import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatMapWindow } from '../model/heat.ts';
+import type { Tracks, TracksQuery } from '../model/tracks.ts';
 import type {
   CaptionTimes,
   ExperimentSpec,
@@ -194,6 +195,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * the mitigations that are new.
    */
   tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>>;
+  /** Returns the Timeline's tracks for a time range. */
+  tracks(query: TracksQuery): Promise<Tracks>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatMapWindow>;
   /**

@@ -132,6 +132,11 @@ export class CheckpointAgeLog {
     });
   }
 
+  /** Returns the advances in a range, after the last one before it. */
+  stepsBetween(from: SimTime, to: SimTime): readonly Step[] {
+    return this.steps.slice(Math.max(0, this.indexAt(from)), this.indexAt(to) + 1);
+  }
+
   /** Returns a copy of the log with the steps up to `at`. */
   upTo(at: SimTime): CheckpointAgeLog {
     return new CheckpointAgeLog(

@@ -71,6 +71,19 @@ export class SketchedTimeSeries {
     return samplesInRange;
   }
 
+  /** Visits the observations from `from` to `to`. An old block that has only its quantile sketch left stands in with its extremes. */
+  forEach(from: SimTime, to: SimTime, visit: (at: SimTime, value: number) => void): void {
+    const visitEach = ({ moments, values }: Values) =>
+      moments.forEach((at, i) => at >= from && at <= to && visit(at, values[i] ?? 0));
+    for (const block of this.blocks) {
+      if (block.to < from || block.from > to) continue;
+      if (block.values.length > 0) visitEach(block);
+      else if (block.to <= to)
+        for (const percent of [0, 100]) visit(block.to, block.sketch.quantile(percent) ?? 0);
+    }
+    visitEach(this.newest);
+  }
+
   /** False if an end of the time range lies inside an old block that has only its quantile sketch left, so that the result is approximate. */
   isExact(from: SimTime, to: SimTime): boolean {
     return !this.blocks.some(

@@ -16,8 +16,9 @@ interface Wait {
 
 /** How and when each write ended. */
 export class WriteTally {
-  private readonly quick = new SketchedTimeSeries();
-  private readonly failed = new SketchedTimeSeries();
+  /** The latencies of the answered writes that were not slow, at the times when they ended. */
+  readonly quick = new SketchedTimeSeries();
+  readonly failed = new SketchedTimeSeries();
   private readonly retried = new SketchedTimeSeries();
   private readonly aborted = new SketchedTimeSeries();
   private waits: Wait[] = [];

@@ -34,7 +34,7 @@ type Numbered<T> = T & { readonly n: TraceRecord['n'] };
  * only its newest records, which a busy run fills in a tenth of a second.
  */
 export class WriteAndLagJournal {
-  private readonly causes = new WaitCauseLog();
+  readonly causes = new WaitCauseLog();
   private copies: Numbered<ReplicatedRow>[] = [];
   private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
 

@@ -57,6 +57,11 @@ export class WriteLog {
   private entries: Entry[] = [];
   private readonly open = new Map<number, Entry>();
 
+  /** The writes that have not ended. */
+  get pending(): Iterable<Pick<WriteRow, 'request' | 'at'>> {
+    return this.open.values();
+  }
+
   /** Records the start, a further attempt or the end of a write. Events that a replay repeats are ignored. */
   noteWrite(event: WriteEvent): void {
     if (event.n < this.events) return;

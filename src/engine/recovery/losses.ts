@@ -68,6 +68,11 @@ export class DisasterLosses {
     return this.isPrepared ? this.recoverable.state : null;
   }
 
+  /** The recovery point's age over time, which matters `until` a disaster or switchover; null without syncpoints or a redo log. */
+  get recoveryPoint(): { readonly ages: CheckpointAgeLog; readonly until: SimTime } | null {
+    return this.isPrepared ? { ages: this.reachable, until: this.phases[0]?.at ?? Infinity } : null;
+  }
+
   observe(at: SimTime, event: TraceEvent): void {
     const { kind } = event;
     // Writes after a finished switchover do not count towards its losses.

@@ -300,6 +300,11 @@ export class CaptureActor implements Actor {
     return this.drained;
   }
 
+  /** Returns this capture's pipelines, one for each span of each changefeed. */
+  tables(): Iterable<Table> {
+    return this.processor.tables();
+  }
+
   /** Returns this capture's pipeline for the changefeed's span that contains a user key, if it has one. */
   tableAt(changefeed: ChangefeedId, key: string): Table | undefined {
     return [...this.processor.tables()].find(

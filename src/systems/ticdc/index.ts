@@ -7,4 +7,5 @@ export { divideRange } from './span.ts';
 export { specOfChangefeed, tsOfTarget } from './creation.ts';
 export { boundsByRegions, boundsByWrites } from './span-splitters.ts';
 export { StatusTap } from './status-tap.ts';
+export type { Table } from './table.ts';
 export type { CaptureWaits, OwnerWaits, SpanWaits } from './waits.ts';

@@ -14,7 +14,8 @@ import { layOutChart } from './layout.ts';
 import { plotShapes } from './plot.ts';
 import { LINE_BREAK_US, lineSegmentsOf, toStepLine } from './samples.ts';
 import { easedLinearScale, linearScale, logScale } from './scales.ts';
-import { decadeTicks, timeTicks } from './ticks.ts';
+import { timeTicks } from '../../model/ticks.ts';
+import { decadeTicks } from './ticks.ts';
 import { ticksOnTimeAxis } from './time-axis.ts';
 import { fractionOnEqualColumnAxis, timeAtX, xOfTime } from './time-scale.ts';
 

@@ -1,4 +1,5 @@
-import { decadeTicks, innerTicks, linearTicks, roundUpToNiceNumber } from './ticks.ts';
+import { roundUpToNiceNumber } from '../../model/ticks.ts';
+import { decadeTicks, innerTicks, linearTicks } from './ticks.ts';
 
 /** Maps values to heights in a plot. */
 export interface Scale {

@@ -6,7 +6,7 @@ import { formatLongDuration } from '../strings/format.ts';
 import type { TimeAxis } from './chart.ts';
 import { roundedPanelShape, text, verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
-import { timeTicks } from './ticks.ts';
+import { timeTicks } from '../../model/ticks.ts';
 import { xOfTime } from './time-scale.ts';
 
 const TICK_SPACING_PX = 80;

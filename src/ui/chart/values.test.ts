@@ -16,7 +16,8 @@ import {
   ONE_SECOND_IN_US,
   testSeries,
 } from './testing.ts';
-import { decadeTicks, innerTicks, linearTicks, roundUpToNiceNumber, timeTicks } from './ticks.ts';
+import { roundUpToNiceNumber, timeTicks } from '../../model/ticks.ts';
+import { decadeTicks, innerTicks, linearTicks } from './ticks.ts';
 
 test('an eased value halves its distance to the target in each half-life, and has a name of its own', () => {
   const easing = new Easing();

@@ -226,6 +226,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(finished(ok([])));
   }
 
+  tracks() {
+    return Promise.reject(new Error('the fake engine has no tracks'));
+  }
+
   heat() {
     return Promise.resolve({
       from: 0,

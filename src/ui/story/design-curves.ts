@@ -8,7 +8,8 @@ import { yOfValue } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes } from '../chart/annotations.ts';
-import { linearTicks, roundUpToNiceNumber } from '../chart/ticks.ts';
+import { roundUpToNiceNumber } from '../../model/ticks.ts';
+import { linearTicks } from '../chart/ticks.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { highestValueOf } from './optional-curves.ts';
 

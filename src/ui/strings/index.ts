@@ -15,6 +15,7 @@ import type { ClaimStrings } from './en/claims.ts';
 import type { ForkStrings } from './en/fork/index.ts';
 import type { MenuStrings } from './en/menu.ts';
 import type { MessageStrings } from './en/messages.ts';
+import type { TracksStrings } from './en/tracks.ts';
 import type { TriesStrings } from './en/tries.ts';
 import type { WaterfallStrings } from './en/waterfall.ts';
 import type { FormStrings } from './form-strings.ts';
@@ -54,6 +55,7 @@ export interface Translations {
   readonly bugs: BugStrings;
   readonly claims: ClaimStrings;
   readonly menu: MenuStrings;
+  readonly tracks: TracksStrings;
   readonly tries: TriesStrings;
   story(id: string, text: string): string | undefined;
 }
@@ -117,7 +119,7 @@ export function translateStory(id: string | undefined, text: string): string {
  * visit need not load them.
  */
 export function lazyStrings<
-  Part extends 'bugs' | 'claims' | 'fork' | 'form' | 'menu' | 'messages' | 'tries' | 'waterfall',
+  Part extends 'bugs' | 'claims' | 'fork' | 'form' | 'menu' | 'messages' | 'tracks' | 'tries' | 'waterfall',
 >(part: Part, inEnglish: Translations[Part]): Translations[Part] {
   return catalogues?.[part] ?? inEnglish;
 }

@@ -6,7 +6,7 @@ import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { plotShapes, yOfValue } from '../chart/plot.ts';
 import { linearScale, logScale, type Scale } from '../chart/scales.ts';
 import { text, verticalLineShape, type Shape } from '../chart/shapes.ts';
-import { roundUpToNiceNumber } from '../chart/ticks.ts';
+import { roundUpToNiceNumber } from '../../model/ticks.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import {
   formatPlottedValue,

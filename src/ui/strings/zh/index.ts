@@ -13,6 +13,7 @@ import { claimsZh } from './claims.ts';
 import { formZh } from './form.ts';
 import { menuZh } from './menu.ts';
 import { messagesZh } from './messages.ts';
+import { tracksZh } from './tracks.ts';
 import { triesZh } from './tries.ts';
 
 export { eventLogLinesZh } from './log/index.ts';
@@ -28,6 +29,7 @@ export const translationsZh: Translations = {
   claims: claimsZh,
   menu: menuZh,
   messages: messagesZh,
+  tracks: tracksZh,
   tries: triesZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {

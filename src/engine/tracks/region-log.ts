@@ -1,0 +1,171 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { RegionTable } from '../../model/region-table.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { KeyRange, Region } from '../../model/region.ts';
+import type { TimeRange } from '../../model/range.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf } from '../../model/trace.ts';
+import type { RegionTrackEvent } from '../../model/tracks.ts';
+import { compareStrings } from '../../base/compare.ts';
+import type { World } from '../../sim/world.ts';
+import type { StoreActor } from '../../systems/tikv/index.ts';
+import { isStoreDeclaredFailed } from '../servers/pd.ts';
+import { isStore, storeActor } from '../servers/stores.ts';
+import { limitLogs, StepLog } from './step-log.ts';
+
+/** The limits on what is kept for all Regions together. Each amounts to a few MB. */
+const KEPT_MAX = { leaders: 50_000, events: 40_000, ranges: 20_000, endedRegions: 2_000 };
+
+export interface RegionRange extends KeyRange {
+  readonly id: RegionId;
+  readonly version: number;
+}
+
+export interface RegionHistory {
+  readonly id: RegionId;
+  readonly bornAt: SimTime;
+  readonly splitFrom: RegionId | null;
+  end: { readonly at: SimTime; readonly mergedInto: RegionId } | null;
+  readonly ranges: StepLog<RegionRange>;
+  readonly leaders: StepLog<{ readonly store: StoreId; readonly term: number }>;
+  readonly events: StepLog<RegionTrackEvent>;
+}
+
+/**
+ * The history of the upstream Regions. A trace record only says what may have changed; `update` then reads the new state from the stores.
+ * The log therefore has no state besides the history itself, and can be truncated anywhere.
+ */
+export class RegionLog {
+  /** The current Regions in key order. The list is replaced, never mutated. */
+  current: readonly RegionRange[] = [];
+  private readonly all = new Map<RegionId, RegionHistory>();
+  private areRangesStale = true;
+  private readonly staleLeaders = new Set<RegionId>();
+
+  get isStale(): boolean {
+    return this.areRangesStale || this.staleLeaders.size > 0;
+  }
+
+  /** Returns the Regions that existed at some time in a range, in no particular order. */
+  during({ from, to }: TimeRange): RegionHistory[] {
+    return [...this.all.values()].filter(({ bornAt, end }) => bornAt <= to && (end?.at ?? Infinity) >= from);
+  }
+
+  noteEvent(at: SimTime, event: RegionTrackEvent): void {
+    this.all.get(event.region)?.events.add(at, event);
+  }
+
+  noteRange({ region, version }: EventOf<'region.updated'>): void {
+    this.areRangesStale ||= version > (this.all.get(region)?.ranges.last?.version ?? -1);
+  }
+
+  noteLeaderChange(region: RegionId): void {
+    this.staleLeaders.add(region);
+  }
+
+  noteStoreChange(): void {
+    for (const { id } of this.current) this.staleLeaders.add(id);
+  }
+
+  update(world: World): void {
+    if (this.areRangesStale) this.readRanges(world);
+    const stores = storesWhere(world, (process) => world.process(process).health !== 'down');
+    for (const id of this.staleLeaders) {
+      const history = this.all.get(id);
+      if (history?.end === null) history.leaders.set(world.now, leaderOf(id, stores));
+    }
+    this.areRangesStale = false;
+    this.staleLeaders.clear();
+  }
+
+  limit(): void {
+    const ended = [...this.all.values()].filter(({ end }) => end !== null);
+    for (const { id } of ended.slice(0, -KEPT_MAX.endedRegions)) this.all.delete(id);
+    for (const log of ['leaders', 'events', 'ranges'] as const)
+      limitLogs(
+        [...this.all.values()].map((history) => history[log]),
+        KEPT_MAX[log],
+      );
+  }
+
+  /** Discards everything after `at`. Call `update` afterwards, which restores the present state if `limit` has dropped it. */
+  truncate(at: SimTime): void {
+    for (const history of this.all.values()) {
+      for (const log of [history.ranges, history.leaders, history.events]) log.truncate(at);
+      if (history.end !== null && history.end.at > at) history.end = null;
+      if (history.ranges.length === 0) this.all.delete(history.id);
+    }
+    this.listCurrent();
+    this.areRangesStale = true;
+    this.noteStoreChange();
+  }
+
+  private readRanges(world: World): void {
+    const { now } = world;
+    const table = newestRegions(world);
+    const before = this.current;
+    for (const { id, startKey, endKey } of before) {
+      // A Region that has lost every replica stays until another takes over its keys.
+      const [heir] = table.byId(id) === null ? table.scan(startKey, endKey, 1) : [];
+      const history = this.all.get(id);
+      if (heir !== undefined && history !== undefined) history.end = { at: now, mergedInto: heir.region.id };
+    }
+    for (const { region } of table.all()) {
+      const { id, startKey, endKey, epoch } = region;
+      let history = this.all.get(id);
+      if (history === undefined) {
+        const parent = before.find(
+          (range) => rangeContains(range, startKey) && table.byId(range.id) !== null,
+        );
+        const logs = {
+          ranges: new StepLog<never>(),
+          leaders: new StepLog<never>(),
+          events: new StepLog<never>(),
+        };
+        history = { id, bornAt: now, splitFrom: parent?.id ?? null, end: null, ...logs };
+        this.all.set(id, history);
+      }
+      if (history.ranges.last?.version === epoch.version && history.end === null) continue;
+      // Unsafe recovery can bring back a Region whose merge was lost.
+      history.end = null;
+      history.ranges.set(now, { id, startKey, endKey, version: epoch.version });
+      this.staleLeaders.add(id);
+    }
+    this.listCurrent();
+  }
+
+  private listCurrent(): void {
+    this.current = [...this.all.values()]
+      .flatMap(({ end, ranges }) => (end === null ? (ranges.last ?? []) : []))
+      .sort((a, b) => compareStrings(a.startKey, b.startKey));
+  }
+}
+
+function storesWhere(world: World, counts: (process: string) => boolean): StoreActor[] {
+  return [...world.allProcesses()]
+    .filter((process) => isStore(process) && process.cluster === 'upstream' && counts(process.id))
+    .map(storeActor);
+}
+
+/** Returns each key's Region at the newest epoch that any store has applied. */
+function newestRegions(world: World): RegionTable<{ readonly region: Region }> {
+  const newest = new Map<RegionId, Region>();
+  for (const store of storesWhere(world, (process) => !isStoreDeclaredFailed(process, world)))
+    for (const { region, initialized } of store.replicas())
+      if (initialized && region.epoch.version > (newest.get(region.id)?.epoch.version ?? -1))
+        newest.set(region.id, region);
+  const table = new RegionTable<{ readonly region: Region }>();
+  for (const region of newest.values()) table.upsert({ region });
+  return table;
+}
+
+/** A partitioned leader does not know that it has been replaced, so the highest term counts. */
+function leaderOf(region: RegionId, stores: readonly StoreActor[]): { store: StoreId; term: number } {
+  let leader = { store: 0, term: 0 };
+  for (const store of stores) {
+    const replica = store.replica(region);
+    if (replica?.isLeader === true && replica.raft.term > leader.term)
+      leader = { store: store.storeId, term: replica.raft.term };
+  }
+  return leader;
+}

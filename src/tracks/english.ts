@@ -1,0 +1,16 @@
+import { withDisplayNames } from '../model/log.ts';
+import { english } from '../model/words/index.ts';
+import { eventLogLinesEn } from '../model/words/log/index.ts';
+import { formatLogLine } from '../model/words/log/lines.ts';
+import { formatStatement } from '../model/words/statement.ts';
+import { ENGLISH_TRACK_LABELS } from './labels.ts';
+import type { TrackWords } from './labels.ts';
+
+/** The Timeline's words outside the page. */
+export const ENGLISH_TRACK_WORDS: TrackWords = {
+  labels: ENGLISH_TRACK_LABELS,
+  say: (statement) =>
+    typeof statement === 'string' ? statement : withDisplayNames(formatStatement(statement, english)),
+  event: (event) => withDisplayNames(formatLogLine(event, eventLogLinesEn, english)),
+  zone: ({ name }) => name,
+};

@@ -1,0 +1,277 @@
+import type { TimeRange } from '../model/range.ts';
+import type { MapMeasure, TrackId, Tracks } from '../model/tracks.ts';
+import { axisTicks, drawHead } from './axis.ts';
+import type { Rule } from './axis.ts';
+import { PAINTS } from './colors.ts';
+import type { TrackWords } from './labels.ts';
+import { lagRow } from './lag-row.ts';
+import { mapGroup } from './map-row.ts';
+import { FONTS, LINE_PX, Pen } from './pen.ts';
+import type { Sheet, Spot } from './pen.ts';
+import { drawForksAndJoins, regionGroup } from './region-rows.ts';
+import type { Row, RowGroup } from './row.ts';
+import { serverGroups } from './server-rows.ts';
+import { estimateTextWidth, linePath } from './shapes.ts';
+import type { Shape, TrackFont } from './shapes.ts';
+import { writesRow } from './writes-row.ts';
+
+export interface TracksLayoutOptions {
+  readonly width: number;
+  /** The height to which the tracks shrink or grow, within limits. Without it they have their usual heights. */
+  readonly height?: number;
+  /** If the tracks do not fit into `height`, the drawing is higher (`scroll`, the default), or the quietest are left out (`omit`). */
+  readonly overflow?: 'scroll' | 'omit';
+  /** The time range to draw; by default that of the tracks. */
+  readonly range?: TimeRange;
+  readonly words: TrackWords;
+  /** The tracks to highlight, besides the culprits of the query's lag. */
+  readonly highlighted?: readonly TrackId[];
+  /** What the map of the Regions is colored by; by default their lag, but their writes if there is only the map. */
+  readonly mapMeasure?: MapMeasure | null;
+  /** A line below the legend, such as where the picture comes from. */
+  readonly footnote?: string;
+  readonly measure?: (text: string, font: TrackFont) => number;
+}
+
+/** One of the three parts of the drawing, which lie below each other. Each has its own origin, so the body can scroll between the others. */
+export interface Part {
+  readonly height: number;
+  readonly shapes: readonly Shape[];
+  readonly spots: readonly Spot[];
+}
+
+export interface PlacedRow {
+  readonly id: TrackId;
+  /** The track's full name, such as `Region 3 [i, m)`. */
+  readonly name: string;
+  readonly y: number;
+  readonly h: number;
+}
+
+export interface TracksLayout extends Pick<Sheet, 'range' | 'width' | 'plot'> {
+  readonly height: number;
+  /** The time axis and the actions, the tracks, and the legend. */
+  readonly head: Part;
+  readonly body: Part;
+  readonly foot: Part;
+  readonly rows: readonly PlacedRow[];
+}
+
+const HEADING_PX = 17;
+/** Below this width, the margins get narrower, and the names lose their details. */
+const NARROW_PX = 560;
+const MARGINS_PX = { wide: { names: 150, scales: 54 }, narrow: { names: 66, scales: 48 } };
+/** The margin for the names grows up to this share of the width, to fit the long IDs of a pasted cluster. */
+const NAMES_SHARE_MAX = 0.26;
+
+export function defaultMapMeasure({ form }: Pick<Tracks, 'form'>): MapMeasure {
+  return form === 'map' ? 'writes' : 'lag';
+}
+
+/** Lays out the Timeline as plain shapes, which the page paints on a canvas and `tracksToSvg` writes as SVG. */
+export function layoutTracks(tracks: Tracks, options: TracksLayoutOptions): TracksLayout {
+  const { words, measure = estimateTextWidth } = options;
+  const { from, to } = options.range ?? tracks;
+  const range = { from, to: Math.max(to, from + 1) };
+  const width = Math.max(1, options.width);
+  const highlighted = new Set([...(options.highlighted ?? []), ...(tracks.culprits?.tracks ?? [])]);
+  const allGroups = groupsOf(tracks, range, options, highlighted);
+  const plot = plotOf(allGroups, width, measure);
+  const sheet: Sheet = { tracks, range, width, plot, words, measure, legend: new Map() };
+
+  const headPen = new Pen(sheet);
+  const { height: headPx, rules } = drawHead(headPen);
+  const drawBodyAbove = (footPx: number) => {
+    const roomPx = options.height === undefined ? null : options.height - headPx - footPx;
+    const groups =
+      roomPx !== null && options.overflow === 'omit' ? thatFit(allGroups, roomPx, highlighted) : allGroups;
+    return drawBody(sheet, groups, roomPx, rules, highlighted);
+  };
+  // The legend lists what the tracks have drawn, and takes its height from them. It rarely needs more than one line.
+  let body = drawBodyAbove(legendHeight(1));
+  let foot = drawLegend(sheet, options.footnote);
+  for (let footPx = legendHeight(1); foot.height > footPx && options.height !== undefined;) {
+    footPx = foot.height;
+    body = drawBodyAbove(footPx);
+    foot = drawLegend(sheet, options.footnote);
+  }
+  const head = { height: headPx, shapes: headPen.shapes, spots: headPen.spots };
+  return {
+    range,
+    width,
+    plot,
+    height: headPx + body.height + foot.height,
+    head,
+    body,
+    foot,
+    rows: body.rows,
+  };
+}
+
+function groupsOf(
+  tracks: Tracks,
+  range: TimeRange,
+  { words, mapMeasure }: TracksLayoutOptions,
+  highlighted: ReadonlySet<TrackId>,
+): RowGroup[] {
+  const { labels } = words;
+  const map = mapGroup(tracks, labels, mapMeasure ?? defaultMapMeasure(tracks), highlighted);
+  if (tracks.form === 'map') return [map];
+  const lagRows = (isView: boolean) =>
+    tracks.lags.filter(({ of }) => (of === 'view') === isView).map((track) => lagRow(track, labels));
+  return [
+    { heading: null, rows: [writesRow(labels), ...lagRows(false)] },
+    { heading: { names: () => [labels.views], notes: [labels.viewsNote] }, rows: lagRows(true) },
+    regionGroup(tracks, range, labels),
+    map,
+    ...serverGroups(tracks, range, words),
+  ].filter(({ rows }) => rows.length > 0);
+}
+
+function plotOf(groups: readonly RowGroup[], width: number, measure: Sheet['measure']): Sheet['plot'] {
+  const { names, scales } = width < NARROW_PX ? MARGINS_PX.narrow : MARGINS_PX.wide;
+  const needed = groups.flatMap(({ rows }) =>
+    rows.map((row) => measure((width < NARROW_PX ? row.names.at(-1) : row.names[0]) ?? '', FONTS.name) + 20),
+  );
+  const x = Math.min(width / 2, Math.max(names, Math.min(NAMES_SHARE_MAX * width, Math.max(0, ...needed))));
+  return { x: Math.round(x), w: Math.max(1, Math.round(width - x - scales)) };
+}
+
+function heightOf(groups: readonly RowGroup[], size: keyof Row['height']): number {
+  return groups
+    .flatMap(({ heading, rows }) => [
+      heading === null ? 0 : HEADING_PX,
+      ...rows.map(({ height }) => height[size]),
+    ])
+    .reduce((sum, each) => sum + each, 0);
+}
+
+/** Leaves out the least interesting tracks, from the bottom up, until the rest fits. */
+function thatFit(
+  all: readonly RowGroup[],
+  roomPx: number,
+  highlighted: ReadonlySet<TrackId>,
+): readonly RowGroup[] {
+  const interestOf = ({ id, interest }: Row) => interest + (highlighted.has(id) ? 600 : 0);
+  const dullestFirst = all
+    .flatMap(({ rows }) => rows)
+    .reverse()
+    .sort((a, b) => interestOf(a) - interestOf(b));
+  let groups = all;
+  for (const row of dullestFirst.slice(0, -1)) {
+    if (heightOf(groups, 'least') <= roomPx) break;
+    groups = groups
+      .map((group) => ({ ...group, rows: group.rows.filter((each) => each !== row) }))
+      .filter(({ rows }) => rows.length > 0);
+  }
+  return groups;
+}
+
+/** Returns the function that gives each track its height, so that together they fill `roomPx` as far as their limits allow. */
+function heightsFor(groups: readonly RowGroup[], roomPx: number | null): (row: Row) => number {
+  const usualPx = heightOf(groups, 'usual');
+  const limit = roomPx !== null && roomPx < usualPx ? 'least' : 'most';
+  const slackPx = heightOf(groups, limit) - usualPx;
+  const share = roomPx === null || slackPx === 0 ? 0 : Math.min(1, (roomPx - usualPx) / slackPx);
+  return ({ height }) => Math.floor(height.usual + share * (height[limit] - height.usual));
+}
+
+function drawBody(
+  sheet: Sheet,
+  groups: readonly RowGroup[],
+  roomPx: number | null,
+  rules: readonly Rule[],
+  highlighted: ReadonlySet<TrackId>,
+): Part & { rows: PlacedRow[] } {
+  const heightOfRow = heightsFor(groups, roomPx);
+  const back = new Pen(sheet);
+  const pens = [back];
+  const rows: PlacedRow[] = [];
+  let y = 0;
+  for (const group of groups) {
+    if (group.heading !== null) {
+      const pen = new Pen(sheet);
+      drawHeading(pen, group.heading, group.rows.length, y);
+      pens.push(pen);
+      y += HEADING_PX;
+    }
+    for (const row of group.rows) {
+      const [pen, h] = [new Pen(sheet), heightOfRow(row)];
+      if (highlighted.has(row.id)) {
+        back.rect(PAINTS.highlight, { x: 0, y, w: sheet.width, h });
+        back.rect({ color: 'accent' }, { x: 0, y, w: 2, h });
+      }
+      drawName(pen, row, y, h, highlighted.has(row.id));
+      row.draw(pen, y, h);
+      pens.push(pen);
+      rows.push({ id: row.id, name: `${row.names[0] ?? ''} ${row.detail}`.trim(), y, h });
+      y += h;
+    }
+  }
+  const vertical = (x: number) => linePath(x, 0, x, y);
+  for (const { at } of axisTicks(back)) back.path(PAINTS.grid, vertical(back.x(at)));
+  for (const { x, color } of rules) back.path({ color, opacity: 0.5, strokeWidth: 1 }, vertical(x));
+  const front = new Pen(sheet);
+  drawForksAndJoins(front, (id) => rows.find((row) => row.id === id));
+  pens.push(front);
+  return {
+    height: y,
+    rows,
+    shapes: pens.flatMap(({ shapes }) => shapes),
+    spots: pens.flatMap(({ spots }) => spots),
+  };
+}
+
+function drawHeading(pen: Pen, heading: NonNullable<RowGroup['heading']>, shown: number, top: number): void {
+  const y = top + HEADING_PX / 2 + 2;
+  pen.path(PAINTS.baseline, linePath(0, top + 1.5, pen.sheet.width, top + 1.5));
+  const style = { font: FONTS.strong, color: 'ink3', isBacked: true } as const;
+  const name = pen.firstFitting(heading.names(shown), pen.right / 2, style.font);
+  const x = Math.max(pen.left + 4, 4 + pen.text(name, 4, y, style) + 8);
+  pen.text(pen.fitted(heading.notes, pen.right - x), x, y, { color: 'ink3', isBacked: true });
+  pen.scaleText(heading.scale ?? '', y);
+}
+
+/** Writes a track's name. Its detail goes on a second line if the track is high enough, and otherwise after the name. */
+function drawName(
+  pen: Pen,
+  { names, detail, swatch }: Row,
+  top: number,
+  h: number,
+  isHighlighted: boolean,
+): void {
+  const x = swatch === undefined ? 6 : 16;
+  const room = pen.left - x - 6;
+  const isTwoLines = h >= 2 * LINE_PX + 10 && swatch === undefined && detail !== '';
+  // A low track has its band at the bottom, so its name is level with that.
+  const y = isTwoLines ? top + h / 2 - LINE_PX / 2 : top + Math.max(h / 2, h < 48 ? h - 7.5 : 0);
+  if (swatch !== undefined) pen.rect({ color: swatch }, { x: 6, y: y - 3.5, w: 7, h: 7 });
+  const name = pen.fitted(names, room, FONTS.name);
+  const w = pen.text(name, x, y, { font: FONTS.name, color: isHighlighted ? 'accent' : 'ink' });
+  if (isTwoLines) pen.text(pen.fitted([detail], room), x, y + LINE_PX, { color: 'ink3' });
+  else pen.text(pen.fitted([detail], room - w - 6), x + w + 6, y, { color: 'ink3' });
+}
+
+function legendHeight(lines: number): number {
+  return lines * (LINE_PX + 1) + 7;
+}
+
+function drawLegend(sheet: Sheet, footnote = ''): Part {
+  const pen = new Pen(sheet);
+  let [x, line] = [6, 0];
+  for (const { text, glyph, ...paint } of sheet.legend.values()) {
+    const w = 14 + pen.width(text);
+    if (x > 6 && x + w > sheet.width) [x, line] = [6, line + 1];
+    const y = legendHeight(line) + LINE_PX / 2 - 2;
+    if (glyph === undefined) pen.rect(paint, { x, y: y - 4.5, w: 10, h: 9 });
+    else pen.glyph(glyph, paint.color, x + 5, y);
+    pen.text(text, x + 14, y);
+    x += w + 13;
+  }
+  if (footnote !== '')
+    pen.text(pen.fitted([footnote], sheet.width - 12), 6, legendHeight(++line) + LINE_PX / 2 - 2, {
+      color: 'ink3',
+    });
+  pen.path(PAINTS.baseline, linePath(0, 1.5, sheet.width, 1.5));
+  return { height: legendHeight(line + 1), shapes: pen.shapes, spots: [] };
+}
