@@ -8,6 +8,7 @@ import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
 import type { HeatMapWindow } from '../model/heat.ts';
 import type { Tracks, TracksQuery } from '../model/tracks.ts';
+import type { LagSampleRef } from '../model/waterfall.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec } from '../model/experiment.ts';
 import type { WriteAndLagWindow, RaftMessageRow } from '../model/journal.ts';
@@ -204,6 +205,8 @@ export interface Engine {
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow;
   /** Returns the Timeline's tracks for a time range, at most up to the latest time computed. Needs the `history` option. */
   tracks(query: TracksQuery): Tracks;
+  /** Returns when the lag was worst for the changefeed or view `only`, or for any if `only` is null. Needs the `history` option. */
+  worstLag(from: SimTime, to: SimTime, only: string | null): LagSampleRef | null;
   trace(filter: TraceFilter): TraceWindow;
   /** Returns the writes and checkpoints between two times, at most up to the latest time computed. Needs the `history` option. */
   journal(from: SimTime, to: SimTime): WriteAndLagWindow;
