@@ -64,8 +64,8 @@ const UI_ROWS = [
   ['panels', 'streams', 'recovery', 'cluster', 'tries', 'waterfall'],
   ['story'],
   ['breaking'],
+  ['messages', 'rules', 'compare', 'script', 'servers', 'heat', 'scene'],
   ['lesson'],
-  ['messages', 'rules', 'compare', 'script', 'servers', 'heat'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));

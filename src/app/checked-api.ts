@@ -122,6 +122,7 @@ const SHOW_OPTION_NAMES: Readonly<Record<keyof ShowOptions, true>> = {
   look: true,
   theme: true,
   view: true,
+  picture: true,
   caption: true,
   rate: true,
 };

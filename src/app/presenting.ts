@@ -2,14 +2,17 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { ShowOptions } from '../model/page-api.ts';
+import { PICTURE_IDS, type CaptionPicture } from '../model/picture.ts';
 import type { SimTime } from '../model/time.ts';
+import { parsePicture } from '../scenario/document/schema-picture.ts';
+import { PICTURES } from '../scenario/pictures/catalog.ts';
 import { PAGE_MODES, type PageMode } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import { crashOf, type UiState } from '../ui/state/store.ts';
 import { stripMarkup, convertCaptionMarkup } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
-import { showView, toggleDock, VIEW_IDS } from '../ui/state/tools.ts';
+import { showView, toggleDock, toolOfView, VIEW_IDS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
 import { stepPageClock } from '../ui/state/page-environment.ts';
@@ -23,7 +26,7 @@ import { displayChoicesForLink } from '../ui/state/viewpoint.ts';
 
 /** Implements `raftide.show`. The choices are a script's and not the visitor's, so none is saved. If any field is invalid, nothing changes. */
 export async function applyShowOptions(
-  { store, controller }: Page,
+  { store, controller }: Pick<Page, 'store' | 'controller'>,
   wanted: ShowOptions,
 ): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
@@ -38,17 +41,33 @@ export async function applyShowOptions(
   if (typeof (caption ?? '') !== 'string') return fail('caption: expected a text or null');
   if (rate !== undefined && !(Number.isFinite(rate) && rate > 0))
     return fail(`rate: expected a number above 0, got ${String(rate)}`);
+  const picture = pictureToShow(wanted.picture, store.getState());
+  if (!picture.ok) return picture;
 
   if (look !== undefined) await showLook(controller, look);
   if (theme !== undefined) applyTheme(store, theme, false);
   if (pane !== undefined) {
     exitLessonToFullView(store);
     showView(controller, pane);
+    if (toolOfView(pane) === null) store.setState({ chosenPicture: null });
   }
+  if (wanted.picture !== undefined) store.setState({ chosenPicture: picture.value });
   if (caption !== undefined) store.setState({ ownCaption: caption && convertCaptionMarkup(caption) });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();
   return ok(true);
+}
+
+function pictureToShow(wanted: unknown, { history, embed }: UiState): Result<CaptionPicture | null> {
+  if (wanted === undefined || wanted === null) return ok(null);
+  const picture = parsePicture(wanted);
+  if (!picture.ok) return picture;
+  if (history === null) return fail('picture: no run is open');
+  if ((embed ?? 'story') !== 'story') return fail('picture: only an embed of the view "story" can show one');
+  const available = PICTURE_IDS.filter((id) => PICTURES[id].fits(history.present.document));
+  return available.includes(picture.value.show)
+    ? picture
+    : fail(`picture: this run has no "${picture.value.show}"; it has ${available.join(', ')}`);
 }
 
 /**

@@ -2,6 +2,11 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { linkBaseUrl } from '../headless/link-base.ts';
 import { formatTimeToMs } from '../model/time.ts';
+import { inOrderOfTime } from '../scenario/document/captions.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { displayOptionsOf } from '../scenario/library/staging.ts';
+import type { Viewpoint } from '../scenario/link/viewpoint.ts';
+import { pictureProblemOf, picturesOfCaptions } from '../scenario/pictures/targets.ts';
 import { interactiveEndTime } from '../scenario/document/continuation.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { isPageMode, isTool, SELECTION_PATTERN, TOOL_PANEL_IDS } from '../scenario/link/viewpoint.ts';
@@ -48,6 +53,30 @@ function unchangedStep({ step }: LoadedScenario, args: Args) {
   return Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag)) ? null : step;
 }
 
+/** Returns a note for each caption that a lesson's link cannot show as it was written. */
+function pictureNotes(
+  scenario: ScenarioDoc,
+  { stageView, look }: Viewpoint,
+  pageMode: string | null,
+): string[] {
+  if ((pageMode ?? look) !== 'lesson') return [];
+  const captions = inOrderOfTime(scenario.beats, []);
+  const pictures = picturesOfCaptions(
+    captions,
+    scenario,
+    stageView ?? displayOptionsOf(scenario).view ?? 'own',
+  );
+  return captions.flatMap((caption, i) => {
+    const problem = pictureProblemOf(caption, pictures[i] ?? null, scenario);
+    if (problem === null) return [];
+    const reason =
+      problem === 'unavailable'
+        ? `this run has no picture "${caption.picture?.show}", so the cluster diagram is shown`
+        : `its picture does not show ${caption.points}, so nothing is highlighted`;
+    return `note: caption ${caption.id}: ${reason}\n`;
+  });
+}
+
 async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const source = await loadScenarioWithNemesis(args, io);
   if (!source.ok) return source;
@@ -73,6 +102,7 @@ async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<nu
     io.err(
       `note: the run ends at ${formatTimeToMs(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
+  pictureNotes(scenario, viewpoint, pageMode).forEach((note) => io.err(note));
   const link = await writeAddress(
     unchangedStep(source.value, args) ??
       runAddress(

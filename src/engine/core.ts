@@ -23,7 +23,7 @@ import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTimeDiagramData } from '../model/spacetime.ts';
 import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
-import type { TraceRecord } from '../model/trace.ts';
+import type { TraceKind, TraceRecord } from '../model/trace.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import {
   isContinueRunCommand,
@@ -379,6 +379,11 @@ export class EngineCore implements Omit<
     this.wordedMarks = new WeakMap();
     this.setCommands(this.document.commands);
     return true;
+  }
+
+  /** True if the trace records of all these kinds are kept from the start of the run. */
+  keeps(kinds: readonly TraceKind[]): boolean {
+    return kinds.every((kind) => this.options.keptKinds?.includes(kind));
   }
 
   /** True if `action` continues a run that has ended. A run that a violation or the memory budget stopped cannot be continued. */

@@ -3,6 +3,7 @@ import type { Condition } from './condition.ts';
 import type { ChangefeedRow, FaultRow, Frame, PdRow, RegionRow, WorkloadRow } from './frame.ts';
 import type { EntityRef, Inspection, OfferedAction } from './inspection.ts';
 import type { Effect } from './outcome.ts';
+import type { CaptionPicture, PictureId } from './picture.ts';
 import type { RangeTable } from './range.ts';
 import type { Report } from './report.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
@@ -107,6 +108,8 @@ export interface ShowOptions {
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
     | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant' | 'tries')
     | ('range' | 'script' | 'servers' | 'heat' | 'timers' | 'recovery' | 'console');
+  /** The picture to draw in place of the page's own, as a caption would choose it, until it is set to null or another run is opened. */
+  readonly picture?: PictureId | CaptionPicture | null;
   /** Text that replaces the page's description of the run, until it is set to null or another run is opened. */
   readonly caption?: string | null;
   /** The playback speed, in simulated seconds per second. */

@@ -82,6 +82,7 @@ const APPEARANCE_CHECKS = {
   theme: parsedLater,
   size: fields({ width: parsedLater, height: parsedLater }),
   view: parsedLater,
+  picture: parsedLater,
   rate: parsedLater,
 };
 const actionOptions = fields(ACTION_OPTION_CHECKS);

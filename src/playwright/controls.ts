@@ -310,7 +310,12 @@ export class Controls {
   }
 
   private async thing(step: string, ref: EntityRef): Promise<Locator> {
-    const name = await this.drawnAs(ref);
+    let name = await this.drawnAs(ref);
+    // A picture that the script has chosen gives way to the cluster diagram, which has something to click.
+    if (name === undefined && (await this.page.locator('[data-picture-leave]').count()) > 0) {
+      await this.raftide.show({ picture: null });
+      name = await this.drawnAs(ref);
+    }
     if (name !== undefined) return this.page.locator(`[data-ref=${JSON.stringify(name)}]:visible`).first();
     if ((await this.raftide.inspect(ref)) !== null)
       throw new DemoError(`${step}: ${ref} is not drawn in this view, so it cannot be clicked`);

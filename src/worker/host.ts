@@ -192,7 +192,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 
   async retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void> {
-    if (this.engine.retell(scenario)) return;
+    if (this.engine.keeps(keptKinds) && this.engine.retell(scenario)) return;
     const engineResult = this.build(scenario, keptKinds, 0);
     assert(engineResult.ok, 'a cluster that was built before cannot be built again');
     this.loaded = engineResult.value;

@@ -11,7 +11,7 @@ import { BuilderSession } from '../../src/ui/builder/session.ts';
 import { addressAsLesson } from '../../src/ui/share/lesson-address.ts';
 import { planDemo } from '../../src/ui/share/demo-plan.ts';
 import { writeDemoScript } from '../../src/ui/share/demo-script.ts';
-import { lessonIfOpen, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
+import { pictureOnScreen } from '../../src/ui/state/picture-on-screen.ts';
 import { shownOf } from '../../src/ui/state/shown.ts';
 import { crashOf, createUiStore, type UiState } from '../../src/ui/state/store.ts';
 import { leaveTradeOff } from '../../src/ui/state/trade-off.ts';
@@ -142,9 +142,7 @@ function standInForPanes(page: ConstructorParameters<typeof BuilderSession>[0]) 
   });
   // A lesson's stop may wait for a pane that compares two runs, which this page lacks.
   store.subscribe((state) => {
-    const lesson = lessonIfOpen(state);
-    const stop = lesson === null ? undefined : timedLessonStopsOf(lesson)[lesson.index];
-    const rule = stop?.pairOf ?? stop?.without;
+    const rule = pictureOnScreen(state)?.rule;
     if (rule !== undefined && state.pairedRule !== rule) store.setState({ pairedRule: rule });
   });
   return () => builder?.session ?? null;

@@ -32,7 +32,9 @@ describe.each(LEARNING_PATH_IDS)('the lessons of %s', (design) => {
       const times = engine
         .findCaptions()
         .advance(0, step.stops.every(({ on }) => 'at' in on) ? 0 : run.untilUs, Infinity);
-      engine.advance(must(timedLessonStopsOf({ ...createLesson(run, step), times }).at(-1), 'a stop').at);
+      engine.advance(
+        must(timedLessonStopsOf({ ...createLesson(run, step.stops), times }).at(-1), 'a stop').at,
+      );
       expect.soft(engine.events, `step ${index + 1}`).toBeLessThanOrEqual(15_000);
     }
   });
@@ -74,6 +76,6 @@ test('a caption that began before a lesson’s last stop gets its whole reading 
   const engine = engineOf(run, false);
   engine.advance(run.untilUs);
   expect(
-    await hurriedCaptions(engine, lessonClosedAt(createLesson(run, learningStepAt(result)), Infinity)),
+    await hurriedCaptions(engine, lessonClosedAt(createLesson(run, learningStepAt(result)?.stops), Infinity)),
   ).toEqual([]);
 });

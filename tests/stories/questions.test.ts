@@ -29,7 +29,7 @@ function lessonWith(question: QuizQuestion) {
     stepsOfLearningPath(question.path).find((each) => quizQuestionAt(each) === question),
     'its step',
   );
-  return { ...createLesson(must(scenarioOfLesson(place), 'a run'), learningStepAt(place)), question };
+  return { ...createLesson(must(scenarioOfLesson(place), 'a run'), learningStepAt(place)?.stops), question };
 }
 
 /** A step's trace, with its frames at the question, at the stop that reveals the answer, and at the last stop. */

@@ -13,7 +13,7 @@ import { violationClause as chinese } from '../../src/ui/strings/zh/page/violati
 const taught = new Set(
   Object.values(LEARNING_PATHS)
     .flat()
-    .flatMap(({ stops }) => stops.map(({ pairOf, without }) => pairOf ?? without)),
+    .flatMap(({ stops }) => stops.map(({ picture }) => picture?.rule)),
 );
 
 /** The receipt, compared with what the check counted by itself. */

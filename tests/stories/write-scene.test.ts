@@ -11,9 +11,9 @@ import {
   buildRaftBasicsScene,
   type RaftBasicsSceneInput,
   type RaftBasicsScene,
-} from '../../src/ui/course/scene/scene.ts';
-import { runToEndWithoutRule } from '../../src/ui/course/scene/without-rule.ts';
-import { writeProgressAt } from '../../src/ui/course/scene/writes.ts';
+} from '../../src/ui/scene/scene.ts';
+import { runToEndWithoutRule } from '../../src/ui/scene/without-rule.ts';
+import { writeProgressAt } from '../../src/ui/scene/writes.ts';
 import { writeSlowMotion } from '../../src/ui/narration/slow-motion.ts';
 import { createLesson, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
@@ -44,12 +44,12 @@ function player(run: ScenarioDoc) {
 function stopOf(id: string) {
   const index = LEARNING_PATHS.basics.findIndex(({ stops }) => stops.some((stop) => stop.id === id));
   const run = must(scenarioOfLesson({ design: 'basics', step: index + 1 }), 'a run');
-  const lesson = createLesson(run, LEARNING_PATHS.basics[index]);
+  const lesson = createLesson(run, LEARNING_PATHS.basics[index]?.stops);
   const stop = must(
     timedLessonStopsOf(lesson).find((each) => each.id === id),
     'a stop',
   );
-  return { run, stop, showsElection: lesson.panes.showsElection === true };
+  return { run, stop, showsElection: lesson.stops[0]?.picture?.show === 'election' };
 }
 
 /** `3>1` has arrived, `3~1` is on its way, and an `x` marks a receiver that is down. */
@@ -108,7 +108,7 @@ describe('a stop draws what its sentence says', () => {
     ['vote-rule', 'ignored ignored missing', 'first', '3>1 1>3 3>2 2>3'],
   ])('%s', async (id, copies, found, arrows) => {
     const { run, stop, showsElection } = stopOf(id);
-    const end = await runToEndWithoutRule(startEngine(), run, must(stop.without, 'a rule'), stop.at);
+    const end = await runToEndWithoutRule(startEngine(), run, must(stop.picture?.rule, 'a rule'), stop.at);
     const scene = buildRaftBasicsScene(end, showsElection);
     expect(scene.puts.at(-1)?.answeredUs).toBeGreaterThan(0);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);

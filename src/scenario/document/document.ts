@@ -2,6 +2,7 @@ import type { TableSpec } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
 import type { Labels } from '../../model/placement/labels.ts';
+import type { CaptionPicture, SlowMotion } from '../../model/picture.ts';
 import type { Isolation, PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
 import type { DiskSpec, StoreLimits } from '../../model/placement/store-spec.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
@@ -312,6 +313,10 @@ export interface CaptionSpec {
    * highlighted too.
    */
   readonly points?: string;
+  /** The picture that a lesson shows with this caption, and until a later caption chooses another. Default: the scenario's own view. */
+  readonly picture?: CaptionPicture;
+  /** A time range that a lesson plays so slowly that messages can be seen to travel. */
+  readonly slowMotion?: SlowMotion;
   /** The label of a lesson's button, which advances to the next caption. */
   readonly button?: string;
   /** An action that the page offers as a button, written as text, such as `kill process=store-1`. */

@@ -93,7 +93,7 @@ export class RealIdUpgrade {
   }
 
   private caption(spec: CaptionSpec): CaptionSpec {
-    const { caption, on, points, tryNext } = spec;
+    const { caption, on, points, picture, tryNext } = spec;
     const offered = tryNext === undefined ? null : parseAction(tryNext);
     const { region, process } = 'kind' in on ? on : {};
     return {
@@ -107,6 +107,7 @@ export class RealIdUpgrade {
         ...(process !== undefined && { process: this.names.get(process) ?? process }),
       },
       ...(points !== undefined && { points: this.ref(points) }),
+      ...(picture?.region !== undefined && { picture: { ...picture, region: this.region(picture.region) } }),
       ...(offered?.ok === true && { tryNext: formatAction(this.command({ at: 0, ...offered.value })) }),
     };
   }

@@ -13,6 +13,7 @@ import { actionFieldSchemas } from '../actions/shapes.ts';
 import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from './defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { FIRST_NEW_ID_MAX } from './ids.ts';
+import { pictureSchema } from './schema-picture.ts';
 import { LIMITS } from './limits.ts';
 import {
   keyBoundarySchema,
@@ -234,6 +235,8 @@ const captionSchema = strictObjectSchema({
     }),
   ]),
   points: v.exactOptional(referenceSchema),
+  picture: v.exactOptional(pictureSchema),
+  slowMotion: v.exactOptional(strictObjectSchema({ from: durationSchema(), to: durationSchema() })),
   button: v.exactOptional(textSchema(LIMITS.nameChars)),
   tryNext: v.exactOptional(textSchema()),
 });

@@ -6,6 +6,7 @@ import { parseAction } from '../actions/parse-action.ts';
 import { didYouMean } from '../nearest-spelling.ts';
 import { RULE_IDS, RULES } from '../rules/index.ts';
 import { expectedError, firstDuplicate, pathText } from './path-text.ts';
+import { pictureFieldsProblem } from './schema-picture.ts';
 import { clusterProblemOf } from './validate-cluster.ts';
 import { workloadKeyCount, workloadProblem } from '../workloads/index.ts';
 import { runsOnUpstreamCluster } from '../workloads/traits.ts';
@@ -131,12 +132,21 @@ function validateRun(scenario: ScenarioDoc): string | null {
     const problem = workloadProblem(entry, scenario);
     if (problem !== null) return expectedError(['workload', i, problem.field], problem.expected, problem.got);
   }
+  return validateCaptions(scenario);
+}
+
+function validateCaptions(scenario: ScenarioDoc): string | null {
   const duplicateBeat = firstDuplicate(scenario.beats.map((beat) => beat.id));
   if (duplicateBeat >= 0)
     return expectedError(['beats', duplicateBeat, 'id'], 'a unique ID', scenario.beats[duplicateBeat]?.id);
   for (const [i, beat] of scenario.beats.entries()) {
     const action = beat.tryNext === undefined ? null : parseAction(beat.tryNext);
     if (action !== null && !action.ok) return `${pathText(['beats', i, 'tryNext'])}: ${action.error}`;
+    const { picture, slowMotion } = beat;
+    const problem = picture === undefined ? null : pictureFieldsProblem(picture, ['beats', i, 'picture']);
+    if (problem !== null) return problem;
+    if (slowMotion !== undefined && slowMotion.to <= slowMotion.from)
+      return expectedError(['beats', i, 'slowMotion', 'to'], 'a time after from', slowMotion.to);
   }
   return null;
 }

@@ -38,7 +38,11 @@ export function withTimers(scenario: ScenarioDoc, timers: TimerPreset): Scenario
       startAtUs: scaled(spec.startAtUs, timers),
       everyUs: scaled(spec.everyUs, timers, MILLISECOND_UP),
     })),
-    beats: scenario.beats.map((beat) => ({ ...beat, on: withScaled(beat.on, ['at'], timers) })),
+    beats: scenario.beats.map((beat) => ({
+      ...beat,
+      on: withScaled(beat.on, ['at'], timers),
+      ...(beat.slowMotion && { slowMotion: withScaled(beat.slowMotion, ['from', 'to'], timers) }),
+    })),
     untilUs: scaled(scenario.untilUs, timers),
     // Round to twelve digits to remove floating-point error: 0.07 × 10 is not exactly 0.7.
     rate: Math.min(LIMITS.rate, Number(times(scenario.rate, timers).toPrecision(12))),

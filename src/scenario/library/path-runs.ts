@@ -8,7 +8,7 @@ import { FOLLOWER_REPLICATION_LESSONS } from './lessons/follower-replication.ts'
 import { PARTIAL_CHECKPOINT_LESSONS } from './lessons/partial-checkpoints.ts';
 import { QUIZ_QUESTIONS, type QuizQuestion } from './lessons/questions.ts';
 import { RAWKV_CDC_LESSONS } from './lessons/rawkv-cdc.ts';
-import { captionOfStop, type LearningPathStep } from './lessons/step.ts';
+import type { LearningPathStep } from './lessons/step.ts';
 import { TICDC_LESSONS } from './lessons/ticdc.ts';
 import { TICDC_REPLAY_STEP } from './lessons/ticdc-replay.ts';
 import { UNDO_LESSONS } from './lessons/undo.ts';
@@ -42,7 +42,7 @@ export function scenarioOfLesson(place: PathStepRef): ScenarioDoc | null {
   const step = learningStepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
-  const captions = step.stops.filter(({ switches }) => switches === undefined).map(captionOfStop);
+  const captions = step.stops.filter(({ switches }) => switches === undefined);
   return isResultStep(place) ? run : { ...run, beats: captions };
 }
 

@@ -24,12 +24,13 @@ export function withStoryDiagramKept(before: ScenarioDoc, after: ScenarioDoc): S
   const keepsDiagram =
     diagramId === 'cluster'
       ? guessed(before) === guessed(after)
-      : canDraw(diagramId, after) || !canDraw(diagramId, before);
+      : canDrawSubject(diagramId, after) || !canDrawSubject(diagramId, before);
   const { basedOn: _basedOn, ...own } = after;
   return keepsDiagram ? after : own;
 }
 
-function canDraw(is: StoryDiagramId, { cluster, workload }: ScenarioDoc): boolean {
+/** True if a scenario has what the diagram of a subject draws. */
+export function canDrawSubject(is: StoryDiagramId, { cluster, workload }: ScenarioDoc): boolean {
   if (is === 'views') return cluster.streaming !== undefined;
   if (is === 'accounts' || is === 'histories') return workload.some(writesRows);
   if (is === 'sink') return cluster.changefeeds.some(hasTarget);

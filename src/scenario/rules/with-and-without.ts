@@ -4,9 +4,17 @@ import { setScenarioFields } from '../document/set-fields.ts';
 import { withRuleSwitched } from './index.ts';
 import type { RuleSpec } from './rule.ts';
 
-/** True if a scenario is one of the rule's stories, or has the rule switched off. A rule without a story matches any scenario. */
-export function isScenarioForRule(rule: RuleSpec, { id, rules }: ScenarioDoc): boolean {
-  return [id, ''].includes(rule.story) || rule.alsoIn === id || rules.off.includes(rule.id);
+/**
+ * True if a scenario is one of the rule's stories, has the rule switched off, or has a caption about it. A rule without a story matches any
+ * scenario.
+ */
+export function isScenarioForRule(rule: RuleSpec, { id, rules, beats }: ScenarioDoc): boolean {
+  return (
+    [id, ''].includes(rule.story) ||
+    rule.alsoIn === id ||
+    rules.off.includes(rule.id) ||
+    beats.some(({ picture }) => picture?.rule === rule.id)
+  );
 }
 
 /** Returns the scenario with the rule on and with it off. Both get the rule's `given` settings and its `provoke` commands. */

@@ -4,6 +4,7 @@ import { withDisplayNames } from '../../model/log.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
 import { StoryDiagram } from '../pictures/story-diagram.tsx';
+import { sentenceCase } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import type { RunIllustration, RuleComparisonSides } from './run-both.ts';
@@ -73,6 +74,12 @@ function CauseMark({
     }
     case 'line':
       return <WaitChainPicture legs={cause.legs} isStuck={isBroken} />;
+    case 'words':
+      return (
+        <p className="breaking-words">
+          {cause.says === null ? say.breaking.noViolation : sentenceCase(withDisplayNames(tell(cause.says)))}
+        </p>
+      );
   }
 }
 

@@ -16,6 +16,7 @@ import { ruleById, nextBreakableRule } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
 import { displayChoicesToCarryOver } from '../state/viewpoint.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
+import { CaptionButton } from '../widgets/caption-button.tsx';
 import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Progress } from '../widgets/progress.tsx';
@@ -135,6 +136,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
                 <Button disabled={comparison === null} onClick={() => void lookAround(stepAt)}>
                   {stepAt === undefined ? say.breaking.lookAround : say.breaking.lookAtStep}
                 </Button>
+                <CaptionRuleButton rule={rule} isOfOpenRun={openScenario !== null} />
                 <NextButton rule={givenRule} />
               </>
             )}
@@ -239,6 +241,11 @@ function BackToRunButton({ rule }: { rule: RuleSpec | null }) {
       {rule === null ? say.breaking.backToRun : say.breaking.back}
     </Button>
   );
+}
+
+/** A caption's picture compares the author's own run, so the button is left out while the screen shows another scenario. */
+function CaptionRuleButton({ rule, isOfOpenRun }: { rule: RuleSpec | null; isOfOpenRun: boolean }) {
+  return rule !== null && isOfOpenRun && <CaptionButton picture={{ show: 'rule', rule: rule.id }} />;
 }
 
 function NextButton({ rule }: { rule: RuleSpec | null }) {

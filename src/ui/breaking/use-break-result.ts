@@ -36,47 +36,50 @@ export function currentScenarioIfForRule(
 }
 
 /** Returns the progress or the result of {@link computeBrokenRule}. */
-export function useBrokenRuleResult(rule: RuleSpec | null): BrokenRuleLoadState {
+export function useBrokenRuleResult(rule: RuleSpec | null, ofCaption?: ScenarioDoc): BrokenRuleLoadState {
   const page = usePage();
   const [state, setState] = useState<BrokenRuleLoadState>({ share: 0 });
   useEffect(() => {
     const abortController = new AbortController();
-    computeBrokenRule(page, rule, abortController.signal, setState).catch(page.crashed);
+    computeBrokenRule(page, rule, abortController.signal, setState, ofCaption).catch(page.crashed);
     return () => abortController.abort();
-  }, [page, rule]);
+  }, [page, rule, ofCaption]);
   return state;
 }
 
 /**
  * Computes the runs with and without a safety rule. On the screen for breaking that rule, they start from the open run if that run concerns
  * the rule, and keep the user's actions. Otherwise they start from the rule's story. If `rule` is null, the rule is searched for in the
- * open run. The failing run is the one that Share exports, until `signal` is aborted.
+ * open run. For a caption's picture, they start from `ofCaption`. The failing run is the one that Share exports, until `signal` is aborted.
  */
 export async function computeBrokenRule(
   page: Pick<Page, 'store' | 'startSpareEngine'>,
   rule: RuleSpec | null,
   signal: AbortSignal,
   report: (state: BrokenRuleLoadState) => void,
+  ofCaption?: ScenarioDoc,
 ): Promise<void> {
   const { store } = page;
-  const ui = store.getState();
-  // A lesson uses the unchanged story, because the user's commands may have removed the violation.
-  const isOpen = rule === null || (currentScenarioIfForRule(ui, rule) !== null && ui.screen.kind === 'break');
-  const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
-  const scenario = isOpen
-    ? ui.history && withHeadlessEndTime(ui.history.present.document, brokenAt)
-    : libraryDoc(rule.story);
+  const scenario = ofCaption ?? scenarioToBreak(store.getState(), rule);
   if (scenario === null) return;
-  const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario)];
+  const isPicture = ofCaption !== undefined;
+  const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario), isPicture];
   const reportProgress = (share: number) => {
     if (!signal.aborted) report({ share });
   };
   const runResult =
     last !== null && isDeepEqual(last.key, key)
       ? ok(last.both)
-      : await runWithAndWithoutRule(() => page.startSpareEngine(signal), rule, scenario, reportProgress);
+      : await runWithAndWithoutRule(
+          () => page.startSpareEngine(signal),
+          rule,
+          scenario,
+          reportProgress,
+          isPicture,
+        );
   if (runResult.ok) last = { key, both: runResult.value };
   if (signal.aborted) return;
+  if (isPicture && runResult.ok) return report({ both: runResult.value });
   if (!runResult.ok) return report({ error: tell(runResult.error) });
   const comparison = runResult.value;
   store.setState({
@@ -87,6 +90,15 @@ export async function computeBrokenRule(
   });
   signal.addEventListener('abort', () => store.setState({ brokenRun: null }));
   report({ both: comparison });
+}
+
+function scenarioToBreak(ui: UiState, rule: RuleSpec | null): ScenarioDoc | null {
+  // A built-in lesson uses the unchanged story, because the user's commands may have removed the violation.
+  const isOpen = rule === null || (currentScenarioIfForRule(ui, rule) !== null && ui.screen.kind === 'break');
+  const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
+  return isOpen
+    ? ui.history && withHeadlessEndTime(ui.history.present.document, brokenAt)
+    : libraryDoc(rule.story);
 }
 
 /** Reports to `idle()` that everything on a rule's screen has been computed. */

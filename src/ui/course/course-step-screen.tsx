@@ -19,7 +19,6 @@ import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { useWindowSize } from '../widgets/use-display-mode.ts';
-import { RaftBasicsSceneView } from './scene/basics-scene-view.tsx';
 import './course.css';
 
 /** The width in pixels of one course step's button in the header. */
@@ -99,12 +98,10 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
 function StepLesson({ screen, next }: { screen: Extract<Screen, { kind: 'path' }>; next: Way }) {
   const { design, step, brokenRule } = screen;
   const page = usePage();
-  const ofScene = useUi(({ lesson }) => (lesson?.panes.showsWrites ? lesson : null));
   if (brokenRule !== null) return <BreakRuleScreen key={brokenRule} rule={brokenRule} header={false} />;
   const endsDesign = design !== 'basics' && step === stepsOfLearningPath(design).length;
   return (
     <LessonView
-      scene={ofScene !== null && <RaftBasicsSceneView lesson={ofScene} />}
       onward={endsDesign ? wayToTradeOff(page, design) : next}
       ending={endsDesign && <WayButton {...next} label={say.paths.toClaims} className="btn explain" />}
       openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}

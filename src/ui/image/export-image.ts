@@ -20,7 +20,7 @@ export async function exportImage(
   source: Attribution,
 ): Promise<Blob> {
   const fonts = await embeddedFonts();
-  const height = heightOf(pane);
+  const height = heightAboveFooter(pane);
   const svg = paneToSvg(pane, height, fonts, source, CONTROLS_SELECTOR);
   if (format === 'svg') return new Blob([svg], { type: 'image/svg+xml' });
   const canvas = new OffscreenCanvas(2 * pane.offsetWidth, 2 * (height + ATTRIBUTION_HEIGHT));
@@ -30,7 +30,7 @@ export async function exportImage(
   return canvas.convertToBlob();
 }
 
-function heightOf(pane: HTMLElement): number {
+export function heightAboveFooter(pane: HTMLElement): number {
   const { top, bottom } = pane.getBoundingClientRect();
   return Math.round(Math.min(pane.querySelector(FOOT)?.getBoundingClientRect().top ?? bottom, bottom) - top);
 }

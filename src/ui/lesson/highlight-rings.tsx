@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
+import { elementsNamed } from '../base/named-elements.ts';
 import { refsDrawnForEntity } from '../base/refs.ts';
 import { reveal, scrollersOf } from '../base/reveal.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
@@ -41,7 +42,7 @@ export function HighlightRings({ target }: { target: string | undefined }) {
       if (!isDeepEqual(layout, previousLayout)) for (const each of targetElements) reveal(each, RING_PX);
     };
     const update = () => {
-      highlight(refs.flatMap((ref) => named(screen, ref)));
+      highlight(elementsNamed(screen, refs));
       const next = highlightedElements
         .filter((each) => !each.matches(HIGHLIGHT_SELECTOR))
         .map(visibleBoxOf)
@@ -72,17 +73,6 @@ export function HighlightRings({ target }: { target: string | undefined }) {
         <i key={index} className="lesson-ring" style={rectStyle(ring)} />
       ))}
     </span>
-  );
-}
-
-/** Returns the visible elements that `ref` names. If two runs are side by side, it searches only the run with the broken rule. */
-function named(screen: Element, ref: string): Element[] {
-  const picture = screen.querySelector('[data-side=broken]') ?? screen;
-  return [...picture.querySelectorAll('[data-ref], [data-parts]')].filter(
-    (each) =>
-      each.getBoundingClientRect().width > 0 &&
-      (each.getAttribute('data-ref') === ref ||
-        each.getAttribute('data-parts')?.split(' ').includes(ref) === true),
   );
 }
 

@@ -1,36 +1,36 @@
 import { type ReactNode, useMemo, useRef } from 'react';
 import { must } from '../../base/assert.ts';
-import { isStoryId } from '../../scenario/library/catalogue.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { RunsWithAndWithoutRule } from '../breaking/both-runs.tsx';
 import { useBrokenRuleResult, useSignalRuleScreenReady } from '../breaking/use-break-result.ts';
+import { withHeadlessEndTime } from '../state/continuation.ts';
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { Progress } from '../widgets/progress.tsx';
 import { useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
 
-/** Shows a lesson's story side by side with and without a rule, both at the end of their animation. */
-export function RuleComparison({ rule, story, isShown }: { rule: string; story: string; isShown: boolean }) {
-  const brokenRule = useMemo(() => {
-    const ruleSpec = must(ruleById(rule), 'the rule of a lesson’s pair');
-    return isStoryId(story) ? { ...ruleSpec, story } : ruleSpec;
-  }, [rule, story]);
-  const state = useBrokenRuleResult(brokenRule);
+/** Shows a run side by side with and without a rule, both at the violation. While `isShown` is false, the two are only computed. */
+export function RuleComparison({ rule, run, isShown }: { rule: string; run: ScenarioDoc; isShown: boolean }) {
+  // The texts are left out, so that editing a caption does not compute both runs again.
+  const scenario = useMemo(() => ({ ...withHeadlessEndTime(run), title: '', shows: '', beats: [] }), [run]);
+  const state = useBrokenRuleResult(must(ruleById(rule), 'the rule of a caption’s picture'), scenario);
   useSignalRuleScreenReady(rule, !('share' in state));
   if (!isShown) return null;
-  if ('error' in state) return <p className="m-auto">{say.breaking.failed(state.error)}</p>;
+  if ('error' in state) return <p className="picture-note">{say.breaking.failed(state.error)}</p>;
   if ('share' in state)
     return (
       <div className="m-auto">
         <Progress done={state.share} total={1} label={say.breaking.working} />
       </div>
     );
+  const halves = state.both?.rule?.id === rule ? state.both.halves : null;
+  if (halves === null)
+    return <p className="picture-note">{say.breaking.held((scenario.untilUs / 1e6).toFixed(1))}</p>;
   return (
-    state.both?.halves && (
-      <FittedToHeight>
-        <RunsWithAndWithoutRule halves={state.both.halves} share={1} />
-      </FittedToHeight>
-    )
+    <FittedToHeight>
+      <RunsWithAndWithoutRule halves={halves} share={1} />
+    </FittedToHeight>
   );
 }
 

@@ -1,5 +1,4 @@
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import type { LessonStop } from '../../scenario/library/lessons/step.ts';
+import type { CaptionSpec, ScenarioCommand } from '../../scenario/document/document.ts';
 import type { SpeedRange } from './pace.ts';
 
 /** A healthy write is answered within this time. */
@@ -23,6 +22,6 @@ export function writeSlowMotion(commands: readonly ScenarioCommand[]): SpeedRang
 const MESSAGE_RATE = 1 / 1_500;
 
 /** Returns the slow-motion ranges that a lesson's stops ask for. */
-export function lessonSlowMotion(stops: readonly LessonStop[]): SpeedRange[] {
+export function lessonSlowMotion(stops: readonly CaptionSpec[]): SpeedRange[] {
   return stops.flatMap(({ slowMotion }) => (slowMotion ? { ...slowMotion, rate: MESSAGE_RATE } : []));
 }

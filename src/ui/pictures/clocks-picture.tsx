@@ -24,8 +24,10 @@ const HAND_REVOLUTION_MS = 4_000;
 export function ClocksPicture({ picture, area }: { picture: Picture; area: DrawingArea }) {
   const { key, pastTs } = picture;
   const hidesTags = useIsSpoilerHidden('max-ts');
+  const hidesPd = useIsSpoilerHidden('pd');
+  const drawn = picture.clocks.filter(({ process }) => !hidesPd || !process.startsWith('pd-'));
   // Before the first write it is normal to have no max ts, so hide the tag.
-  const clocks = picture.clocks.map(({ tag, ...clock }): TimestampClock =>
+  const clocks = drawn.map(({ tag, ...clock }): TimestampClock =>
     tag === undefined || hidesTags || (tag.ts === TS_ZERO && pastTs === TS_ZERO) ? clock : { ...clock, tag },
   );
   const { w, h, em, hasLabels } = area;
@@ -218,6 +220,7 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
   const tag = area.hasLabels ? layoutMaxTsTag(clock, x, y, rowH, area) : null;
   // Move the clock's dial right if needed, so that it does not cover the tip of the max-ts tag when the clock has just passed its max ts.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
+  const Face = clock.isCache ? Batch : Dial;
   const readingText = readingOf(clock, pastTs, area.w - dialX > 14 * em);
   const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(readingText, em);
   return (
@@ -238,7 +241,7 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
         />
       )}
       <g transform={`translate(${dialX} 0)`} className="drawing-moves" data-parts={`clock:${clock.process}`}>
-        <Dial x={0} y={y} r={radius} ts={ts} tone={tone} />
+        <Face x={0} y={y} r={radius} ts={ts} tone={tone} />
         <Text
           x={radius + 0.4 * em}
           y={boundTs === null ? y : y - 0.3 * em}
@@ -258,7 +261,7 @@ function readingOf({ ts, tag, leads, isBehind }: TimestampClock, pastTs: Ts, has
   return tag?.ts === ts - 1 && leads && hasRoom ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
 }
 
-/** Draws a clock's position before it jumped, and an arrow from there. */
+/** Draws a clock's position before it jumped, or the batch that a cache has flushed, and an arrow from there. */
 function Jump({
   clock,
   from,
@@ -267,15 +270,27 @@ function Jump({
   radius,
   em,
 }: { clock: TimestampClock } & Record<'from' | 'to' | 'y' | 'radius' | 'em', number>) {
-  const { jumpedFrom, jumpMs, process } = clock;
+  const { jumpedFrom, jumpMs, process, isCache } = clock;
+  const words = say.pictures.clocks;
+  const size = 0.75 * radius;
   if (to - from < 2 * radius) return null;
+  const unmeasured = isCache ? words.flushed : [words.jumped];
   const labelChoices =
-    jumpMs === undefined
-      ? [say.pictures.clocks.jumped]
-      : [say.maxTs.jumped(formatAge(jumpMs)), `+${formatAge(jumpMs)}`];
+    jumpMs === undefined ? unmeasured : [say.maxTs.jumped(formatAge(jumpMs)), `+${formatAge(jumpMs)}`];
   return (
     <g data-jump={storeIdOf(process)}>
-      <Dial x={from} y={y} r={0.75 * radius} ts={jumpedFrom ?? TS_ZERO} tone="quiet" />
+      {isCache ? (
+        <>
+          <Batch x={from} y={y} r={size} tone="quiet" />
+          <path
+            d={`M${from - size} ${y + size}l${2 * size} ${-2 * size}`}
+            data-tone="accent"
+            className="drawing-strike"
+          />
+        </>
+      ) : (
+        <Dial x={from} y={y} r={size} ts={jumpedFrom ?? TS_ZERO} tone="quiet" />
+      )}
       <Arrow from={[from + radius, y]} to={[to - 3, y]} tone="water" />
       <Text x={from + radius + 4} y={y - 0.8 * em} tone="water" size={Math.max(0.9, 11 / em)} isBold>
         {firstFittingLabel(labelChoices, Math.max(11, 0.9 * em), to - from - radius - 8)}
@@ -289,6 +304,17 @@ function Dial({ x, y, r, ts, tone }: { x: number; y: number; r: number; ts: Ts; 
     <g transform={`translate(${x} ${y})`} data-tone={tone}>
       <circle r={r} />
       <path d={`M0 0V${-0.68 * r}`} transform={`rotate(${(physicalMs(ts) / HAND_REVOLUTION_MS) * 360})`} />
+    </g>
+  );
+}
+
+/** Draws a store's cached timestamps as a stack of cards, in the square around a dial of radius `r`. */
+function Batch({ x, y, r, tone }: { x: number; y: number; r: number; tone: string }) {
+  return (
+    <g transform={`translate(${x} ${y})`} data-tone={tone} className="drawing-batch">
+      {[-0.8, -0.23, 0.34].map((top) => (
+        <rect key={top} x={-0.9 * r} y={top * r} width={1.8 * r} height={0.46 * r} rx={0.12 * r} />
+      ))}
     </g>
   );
 }

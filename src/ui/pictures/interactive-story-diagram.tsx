@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
+import type { PictureDetail } from '../../model/picture.ts';
 import { bankTotalEvidenceAt } from '../causes/evidence-query.ts';
 import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
@@ -25,8 +25,9 @@ export function InteractiveStoryDiagram({
   frame,
   layout,
   state,
-  staging: { ribbons, lists, conceals = [] },
+  picture: chosen,
 }: StageRowProps) {
+  const { ribbons, with: panes = [], conceals = [] } = chosen ?? {};
   const { subjectRecords: records, selection, lastRegion } = state;
   const picture = useMemo(
     () => shownPictureOf({ subjectRecords: records, selection, lastRegion }, subject, frame, changefeed),
@@ -52,10 +53,10 @@ export function InteractiveStoryDiagram({
   return (
     <>
       {evidence !== null && <ExpectedVersusFoundView receipt={evidence} />}
-      {lists === 'regions' && picture.is !== 'log' && (
+      {panes.includes('region-list') && (
         <RegionList frame={frame} followed={picture.is === 'clocks' ? picture.key : null} />
       )}
-      {lists === 'captures' && <CaptureList frame={frame} />}
+      {panes.includes('capture-list') && <CaptureList frame={frame} />}
       {picture.is === 'histories' ? (
         <SizedContainer>
           {(area) => <CommitHistoriesDiagram picture={picture} area={area} left={layout.header.x} />}
@@ -74,7 +75,7 @@ function WithHandles({
 }: {
   picture: PictureData;
   frame: Frame;
-  conceals: readonly DetailHiddenInLesson[];
+  conceals: readonly PictureDetail[];
 }) {
   switch (picture.is) {
     case 'spans':

@@ -11,7 +11,7 @@ import { layoutReplicationRoutes, ReplicationRouteDiagram } from './replication-
 import { SizedContainer } from './story-diagram.tsx';
 import type { Frame } from '../../model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import type { PaneOptions } from '../../scenario/library/staging.ts';
+import type { RibbonStyle } from '../../model/picture.ts';
 import { ReplicationRouteDetails } from './replication-route-details.tsx';
 import type { DesignComparison } from '../subjects/design-comparison.ts';
 
@@ -112,7 +112,7 @@ export function LessonReplicationRoutes({
   picture: Picture;
   frame: Frame;
   baseline: Frame | undefined;
-  ribbons: NonNullable<PaneOptions['ribbons']>;
+  ribbons: RibbonStyle;
 }) {
   const words = say.pictures.relay;
   if (ribbons === 'zones' || ribbons === 'messages')

@@ -23,12 +23,12 @@ export function CaptureSorterPicture({
   layout: stage,
   frame,
   changefeed,
-  staging,
+  picture,
   state,
 }: StageRowProps) {
   const view = state.sorter;
   if (view === null) return null;
-  const { conceals = [] } = staging;
+  const conceals = picture?.conceals ?? [];
   const target = frame.targets.find((each) => each.changefeed === changefeed);
   const balances = conceals.includes('sum') ? null : (target?.balances ?? null);
   const { outcome } = frame;

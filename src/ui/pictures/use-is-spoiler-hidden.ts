@@ -1,15 +1,8 @@
-import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
-import { effectiveDisplayOptions } from '../state/story-view-contents.ts';
+import type { PictureDetail } from '../../model/picture.ts';
 import { useUi } from '../state/context.ts';
+import { pictureOnScreen } from '../state/picture-on-screen.ts';
 
-/**
- * True if the open lesson hides this detail from its pictures, such as Raft terms or timestamps. It also applies to two pictures side by
- * side.
- */
-export function useIsSpoilerHidden(spoiler: DetailHiddenInLesson): boolean {
-  return useUi(
-    (state) =>
-      state.scenario !== null &&
-      effectiveDisplayOptions(state, state.scenario).conceals?.includes(spoiler) === true,
-  );
+/** True if the chosen picture conceals this detail, such as Raft terms or timestamps. It also applies to two pictures side by side. */
+export function useIsSpoilerHidden(spoiler: PictureDetail): boolean {
+  return useUi((state) => pictureOnScreen(state)?.conceals?.includes(spoiler) === true);
 }

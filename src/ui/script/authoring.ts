@@ -2,6 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { EntityRef } from '../../model/inspection.ts';
+import type { CaptionPicture } from '../../model/picture.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
@@ -155,16 +156,21 @@ export function withCaptionTriggerChanged(
   return { ...texts, beats: insertCaption(otherCaptions, { ...beat, on }, at, marks) };
 }
 
-/** Applies a change to a caption's texts or target, dropping an empty `points` or `button`. */
+/** Applies a change to a caption's texts, target or picture, dropping an empty `points` or `button` and a null `picture`. */
 export function withEditedCaption(
   texts: ScenarioTexts,
   id: string,
-  change: Partial<Omit<CaptionSpec, 'id' | 'on'>>,
+  change: Partial<Pick<CaptionSpec, 'caption' | 'points' | 'button'> & { picture: CaptionPicture | null }>,
 ): ScenarioTexts {
   const beats = texts.beats.map((beat): CaptionSpec => {
     if (beat.id !== id) return beat;
-    const { points = '', button = '', ...rest } = { ...beat, ...change };
-    return { ...rest, ...(points !== '' && { points }), ...(button !== '' && { button }) };
+    const { points = '', button = '', picture, ...rest } = { ...beat, ...change };
+    return {
+      ...rest,
+      ...(points !== '' && { points }),
+      ...(picture && { picture }),
+      ...(button !== '' && { button }),
+    };
   });
   return { ...texts, beats };
 }

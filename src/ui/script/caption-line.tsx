@@ -4,7 +4,8 @@ import { fail, ok } from '../../base/result.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs, parseDuration } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
-import type { CaptionSpec } from '../../scenario/document/document.ts';
+import type { CaptionPicture } from '../../model/picture.ts';
+import type { CaptionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from './authoring.ts';
@@ -12,13 +13,17 @@ import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
-import { CaptionTargetField } from './caption-target-field.tsx';
+import { CaptionPictureFields, PreviewButton } from './caption-picture-fields.tsx';
 import { editStoryText } from './edit-story-text.ts';
+import { PictureWarning } from './picture-warning.tsx';
 import { TextField } from './text-field.tsx';
 import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-caption-triggers.ts';
 
 interface Props {
+  readonly run: ScenarioDoc;
   readonly beat: CaptionSpec;
+  /** The picture that a lesson shows for this caption; null for the scenario's own view. */
+  readonly shown: CaptionPicture | null;
   /** The following caption, to which this caption's button leads; undefined for the last caption. */
   readonly next: CaptionSpec | undefined;
   readonly number: number;
@@ -28,9 +33,8 @@ interface Props {
   readonly remove: () => void;
 }
 
-/** The form row that edits one caption: its moment, its text, what it points at, and its button's label. */
-export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: Props) {
-  const page = usePage();
+/** The form row that edits one caption: its moment, its text, its picture, what it points at, and its button's label. */
+export function CaptionLine({ run, beat, shown, next, number, isMissed, bindings, remove }: Props) {
   const { id, on } = beat;
   const untilUs = useUi((state) => state.untilUs);
   const marks = useUi((state) => state.marks);
@@ -73,6 +77,7 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
             </span>
           </>
         )}
+        <PreviewButton number={number} shown={shown} at={captionAt} />
       </div>
       <div className="flex min-w-0 flex-1 flex-wrap gap-x-4 gap-y-1 max-tablet-sm:order-last max-tablet-sm:w-full max-tablet-sm:flex-none">
         <TextField
@@ -85,12 +90,7 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
           }
           className="field h-auto field-sizing-content min-h-[48px] w-full resize-y py-[6px] text-xs leading-[17px]"
         />
-        <CaptionTargetField
-          points={beat.points}
-          onChange={(points = '') =>
-            void editStoryText(page, (texts) => ok(withEditedCaption(texts, id, { points })))
-          }
-        />
+        <CaptionPictureFields run={run} beat={beat} shown={shown} at={captionAt} />
         <label className="flex flex-1 basis-[200px] items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
           {say.author.button}
           <TextField
@@ -104,6 +104,7 @@ export function CaptionLine({ beat, next, number, isMissed, bindings, remove }: 
           />
         </label>
         <Rebind id={id} number={number} bindings={bindings} />
+        <PictureWarning run={run} caption={beat} shown={shown} at={captionAt} />
       </div>
       <Button
         look="ghost"

@@ -1,25 +1,22 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
-import { captionTargetOf } from './authoring.ts';
+import type { CaptionPicture } from '../../model/picture.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Select } from '../widgets/controls.tsx';
+import { captionTargetOf } from './authoring.ts';
+import { targetName, targetsOffered } from './caption-targets.ts';
 
 interface Props {
   readonly points: EntityRef | undefined;
+  readonly picture: CaptionPicture;
   readonly onChange: (points: EntityRef | undefined) => void;
 }
 
-/**
- * A menu that chooses what a caption points at: its current target, the selection, a part of the drawing that cannot be selected, or
- * nothing.
- */
-export function CaptionTargetField({ points, onChange }: Props) {
+/** A menu that chooses what a caption points at: its current target, the selection, a part of its picture, or nothing. */
+export function CaptionTargetField({ points, picture, onChange }: Props) {
   const selectedTarget = useUi(({ selection }) => captionTargetOf(selection));
-  const hasTide = useUi(({ shown }) => (shown?.changefeeds.length ?? 0) > 0);
-  const parts = new Map<string, string>(Object.entries(say.author.parts));
-  const offeredTargets = [...parts.keys()].filter((ref) => hasTide || ref === 'stage:chart');
-  const choices = [...new Set([points, selectedTarget, ...offeredTargets])].filter(
+  const offeredTargets = useUi(({ shown, commands }) => targetsOffered(picture, shown, commands));
+  const choices = [...new Set([...offeredTargets, selectedTarget, points])].filter(
     (ref) => ref !== undefined,
   );
   return (
@@ -29,18 +26,9 @@ export function CaptionTargetField({ points, onChange }: Props) {
         className="field max-w-[190px] text-2xs"
         value={points ?? ''}
         options={['', ...choices]}
-        labelOf={(ref) => parts.get(ref) ?? (capitaliseWithServerNames(nameOf(ref)) || say.author.nothing)}
+        labelOf={(ref) => (ref === '' ? say.author.nothing : targetName(ref))}
         onChange={(ref) => onChange(ref || undefined)}
       />
     </label>
   );
-}
-
-/** Derives a display name from an entity's reference alone, since the entity may not exist at the playhead. */
-function nameOf(ref: EntityRef): string {
-  return ref
-    .replace(/^peer:(\d+)@/, 'Region $1 · store ')
-    .replace(/^region:/, 'Region ')
-    .replace(/^(process|az):/, '')
-    .replace(':', ' ');
 }

@@ -1,18 +1,21 @@
 import { useRef, useState } from 'react';
 import { ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import type { EntityRef } from '../../model/inspection.ts';
-import { captionTargetOf, insertCaption } from './authoring.ts';
-import { usePage, useUi, useUiFields } from '../state/context.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { insertCaption } from './authoring.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
+import { PictureField } from './picture-field.tsx';
+import { PictureWarning } from './picture-warning.tsx';
+import { useNewCaptionPicture } from './use-new-caption-picture.ts';
 import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-caption-triggers.ts';
 import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';
 
-/** The form that adds a caption at the playhead's moment, pointing at the selection by default. */
-export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
+/** The form that adds a caption at the playhead's moment, with the picture in view, and pointing at the selection by default. */
+export function NewCaption({ run, bindings }: { run: ScenarioDoc; bindings: CaptionTriggerOptions }) {
   const page = usePage();
   const { controller, store } = page;
   const field = useRef<HTMLTextAreaElement>(null);
@@ -22,21 +25,19 @@ export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
   const { moment, events, whyNot } = bindings;
   const [picked, pick] = useState<CaptionTriggerOption['on'] | null>(null);
   const chosenTrigger = events.find(({ on }) => isDeepEqual(on, picked)) ?? moment;
-  const { playing, selection } = useUiFields('playing', 'selection');
-  // The caption's target as chosen from the menu. The choice holds until the selection changes.
-  const [chosen, choose] = useState<{ selection: EntityRef | null; points: EntityRef | undefined } | null>(
-    null,
-  );
-  const points = chosen?.selection === selection ? chosen.points : captionTargetOf(selection);
+  const playing = useUi((state) => state.playing);
+  const { picture, points, setPicture, setTarget, resetTarget } = useNewCaptionPicture(run);
+  const newCaption = {
+    caption: caption.trim(),
+    on: chosenTrigger.on,
+    ...(points !== undefined && { points }),
+    picture,
+  };
   const submit = async () => {
-    const newCaption = {
-      caption: caption.trim(),
-      on: chosenTrigger.on,
-      ...(points !== undefined && { points }),
-    };
     const { marks } = store.getState();
     setDraftText(draftKey, null);
     pick(null);
+    resetTarget();
     // Focus the text field, since the Add button is now disabled and would lose the focus.
     field.current?.focus();
     const editResult = await editStoryText(page, (texts) =>
@@ -63,6 +64,11 @@ export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
           className="field h-auto resize-y py-[6px] text-xs leading-[17px]"
         />
       </label>
+      <div className="flex flex-wrap items-center gap-x-4 gap-y-1">
+        <PictureField run={run} picture={picture} onChange={setPicture} />
+        <CaptionTargetField points={points} picture={picture} onChange={setTarget} />
+        <PictureWarning run={run} caption={newCaption} shown={picture} at={moment.at} />
+      </div>
       <div className="flex flex-wrap items-end gap-x-4 gap-y-2">
         <div
           role="radiogroup"
@@ -86,7 +92,6 @@ export function NewCaption({ bindings }: { bindings: CaptionTriggerOptions }) {
           ))}
           {whyNot !== null && <p className="text-2xs text-ink-2">{say.author.noAnchor[whyNot]}</p>}
         </div>
-        <CaptionTargetField points={points} onChange={(ref) => choose({ selection, points: ref })} />
         <Button disabled={isOpening || caption.trim() === ''} onClick={() => void submit()}>
           {say.author.addButton}
         </Button>

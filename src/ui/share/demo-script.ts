@@ -81,6 +81,22 @@ export function writeDemoScript(plan: DemoPlan): string {
   ].join('\n');
 }
 
+/** Writes a script that records a lesson's link from its first caption to its last. */
+export function writeLessonScript(link: string, options: JsonObject): string {
+  return [
+    "import { runDemo } from 'raftide/playwright';",
+    '',
+    `const lesson = ${jsLiteral(link)};`,
+    '',
+    `await runDemo(lesson, ${jsLiteral(options)}, async (demo) => {`,
+    `  await demo.record('demo-${checksum(JSON.stringify([link, options]))}.mp4');`,
+    "  await demo.hold('6s');",
+    '  while (!(await demo.isAtLastStop())) await demo.next();',
+    '});',
+    '',
+  ].join('\n');
+}
+
 /** A story of the library, with the source code of the package call that returns it. */
 interface Story {
   readonly doc: ScenarioDoc;

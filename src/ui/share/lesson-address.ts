@@ -1,11 +1,20 @@
 import { must } from '../../base/assert.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isAddedCaption } from '../../scenario/document/captions.ts';
 import { runAddress, type PageAddress } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { captionsEndOf, fittingCaptionsOf, moveCaptionsBeforeUserActions } from '../script/authoring.ts';
+import {
+  captionsEndOf,
+  editableCaptionsOf,
+  fittingCaptionsOf,
+  moveCaptionsBeforeUserActions,
+} from '../script/authoring.ts';
+import { createAuthoredLesson, lessonIfOpen, type Lesson } from '../state/lesson.ts';
+import type { UiState } from '../state/store.ts';
 import type { Page } from '../state/page.ts';
 import { displayChoicesForLink } from '../state/viewpoint.ts';
+import { diagramSubjectFor, hasOwnPicture } from '../subjects/for-story.ts';
 import { captionTimesOf, loadOrThrow } from '../script/caption-times.ts';
 
 /** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
@@ -13,15 +22,37 @@ export async function addressAsLesson(
   page: Pick<Page, 'store' | 'engine' | 'startSpareEngine'>,
 ): Promise<PageAddress> {
   const state = page.store.getState();
+  const { run, stops, chosen } = await lessonOfOpenRun(page);
+  return runAddress(
+    { ...run, beats: stops },
+    { ...NO_VIEWPOINT, look: 'lesson', ...chosen },
+    await page.engine.linkFingerprint(state.newest),
+  );
+}
+
+/** Returns the current run as a lesson of those captions that fit it. */
+export async function lessonOfOpenRun(page: Pick<Page, 'store' | 'startSpareEngine'>): Promise<Lesson> {
+  const state = page.store.getState();
   const { present } = must(state.history, 'an open run');
   const { document } = present;
   const until = captionsEndOf(present);
   const times = until === Infinity ? [] : await timesBefore(page, document, until);
   const beats = fittingCaptionsOf(present, (_, index) => times[index] ?? Infinity);
-  return runAddress(
-    { ...document, beats: moveCaptionsBeforeUserActions(beats, present) },
-    { ...NO_VIEWPOINT, look: 'lesson', ...displayChoicesForLink(state) },
-    await page.engine.linkFingerprint(state.newest),
+  return {
+    ...createAuthoredLesson(document, displayChoicesForLink(state)),
+    stops: moveCaptionsBeforeUserActions(beats, present),
+  };
+}
+
+/** True if the run's captions choose pictures that only a lesson shows, so that it is best shared as one. */
+export function needsLesson(state: UiState): boolean {
+  const { scenario, screen } = state;
+  if (scenario === null || screen.kind !== 'run' || lessonIfOpen(state) !== null || state.tradeOff !== null)
+    return false;
+  const subject = diagramSubjectFor(scenario);
+  const ownView = ['stage', 'stores', 'reads', 'views', ...(hasOwnPicture(subject) ? [subject.is] : [])];
+  return editableCaptionsOf(state).some(
+    (beat) => isAddedCaption(beat) && beat.picture !== undefined && !ownView.includes(beat.picture.show),
   );
 }
 

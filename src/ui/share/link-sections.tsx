@@ -19,7 +19,8 @@ export function ShareAsLessonToggle({
   onChange: (isLesson: boolean) => void;
 }) {
   const isOffered = useUi(
-    ({ screen, lesson, tradeOff }) => screen.kind === 'run' && lesson?.isOpen !== true && tradeOff === null,
+    ({ screen, lesson, tradeOff }) =>
+      screen.kind === 'run' && (lesson?.isOpen !== true || link.isLesson) && tradeOff === null,
   );
   const hasCaptions = useUi((state) => editableCaptionsOf(state).length > 0);
   if (!isOffered) return null;

@@ -13,6 +13,7 @@ import { DemoScriptSection } from './demo-script-section.tsx';
 import { DocumentSection } from './document-section.tsx';
 import { ImageSection } from './image-section.tsx';
 import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-sections.tsx';
+import { needsLesson } from './lesson-address.ts';
 import { TraceExportSection } from './trace-section.tsx';
 import { useLink } from './use-link.ts';
 import { canRecordVideo, VideoSection } from './video-section.tsx';
@@ -28,7 +29,7 @@ export function ShareDialog() {
   const run = shown?.run ?? null;
   const hasPicture = useUi(({ screen }) => !screenHidesRun(screen));
   const hasFilm = useUi(canRecordVideo);
-  const [isLesson, setLesson] = useState(false);
+  const [isLesson, setLesson] = useState(() => needsLesson(store.getState()));
   const link = useLink(isLesson, shown);
   return (
     <ModalDialog title={say.sharing.title} intro={say.sharing.intro(RELEASE_NAME)}>
@@ -39,19 +40,19 @@ export function ShareDialog() {
         {run !== null && <EmbedSection link={link} title={run.document.title} />}
         <DocumentSection run={run} />
         {run !== null && <TraceExportSection run={run} />}
-        {run !== null && <DemoScriptSection run={run} />}
+        {run !== null && <DemoScriptSection run={run} isLesson={isLesson} />}
         {hasPicture && <ImageSection />}
-        {hasPicture && hasFilm && <VideoSection />}
+        {hasPicture && hasFilm && <VideoSection isLesson={isLesson} />}
       </div>
     </ModalDialog>
   );
 }
 
-/** Returns what the screen shows, as the same object until that changes. */
+/** Returns what the screen shows, as the same object until that changes. Recording a video does not count as a change. */
 function useShown(): Shown | null {
   const last = useRef<Shown | null>(null);
   return useStore(usePage().store, (state) => {
-    const shown = shownOf(state);
+    const shown = state.filmedFrom === null ? shownOf(state) : last.current;
     if (!isDeepEqual(shown, last.current)) last.current = shown;
     return last.current;
   });

@@ -4,34 +4,46 @@ import { parseDuration } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { isUserActingInLesson, lessonIfOpen } from '../state/lesson.ts';
 import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { momentOf } from '../state/viewpoint.ts';
 import { say } from '../strings/index.ts';
-import { VIDEO_FRAMES_MAX, laterFrameTimes, renderVideo } from './video.ts';
+import { VIDEO_FRAMES_MAX, laterFrameTimes, rangeShots, renderVideo, type Shot } from './video.ts';
+import { lessonOfOpenRun } from './lesson-address.ts';
+import { lessonShots } from './lesson-video.ts';
 import { Progress } from '../widgets/progress.tsx';
 import { ShareSection } from './share-section.tsx';
-import { paneElement } from '../image/export-image.ts';
-import { imageAttributionFor } from '../image/attribution.ts';
 import { Button } from '../widgets/controls.tsx';
 
 /**
- * True if the current screen can be recorded as video. Recording seeks through the open run, which would close a lesson, and would animate
- * neither a trade-off curve nor two runs side by side.
+ * True if the current screen can be recorded as video. Recording seeks through the open run, which would animate neither a trade-off curve
+ * nor the screen of a broken rule, and would undo what the user has done in a lesson's exercise.
  */
-export function canRecordVideo({ screen, lesson, tradeOff }: UiState): boolean {
-  return brokenRuleOf(screen) === null && lesson?.isOpen !== true && tradeOff === null;
+export function canRecordVideo(state: UiState): boolean {
+  return brokenRuleOf(state.screen) === null && !isUserActingInLesson(state) && state.tradeOff === null;
 }
 
-export function VideoSection() {
+/** The share dialog's section that records a video: of the lesson if one is open or being shared, and otherwise of a range of the run. */
+export function VideoSection({ isLesson }: { isLesson: boolean }) {
+  const page = usePage();
+  const isOpen = useUi((state) => lessonIfOpen(state) !== null);
+  if (!isLesson && !isOpen) return <RangeVideo />;
+  const shots = async () =>
+    lessonShots(page.controller, lessonIfOpen(page.store.getState()) ?? (await lessonOfOpenRun(page)));
+  return (
+    <ShareSection title={say.sharing.film} words={say.sharing.lessonFilmWords}>
+      <RecordButton shots={shots} />
+    </ShareSection>
+  );
+}
+
+function RangeVideo() {
   const { store, controller } = usePage();
   const state = useUi((all) => ({ rate: all.rate, untilUs: all.untilUs }));
   const [shownAt] = useState(() => momentOf(store.getState()));
   const [from, setFrom] = useState(() => `${(Math.max(0, shownAt - 2_000_000) / 1e6).toFixed(1)}s`);
   const [to, setTo] = useState(() => formatSeconds(Math.min(state.untilUs, Math.max(2_000_000, shownAt))));
-  const [share, setShare] = useState<number | null>(null);
-  const abortRef = useRef<AbortController | null>(null);
-  useEffect(() => () => abortRef.current?.abort(), []);
   const fromUs = parseDuration(from);
   const toUs = parseDuration(to);
   const plan =
@@ -41,39 +53,6 @@ export function VideoSection() {
   const frames = plan === null ? 0 : 1 + laterFrameTimes(plan, []).length;
   const tooLong = frames > VIDEO_FRAMES_MAX ? say.sharing.filmLong(VIDEO_FRAMES_MAX) : '';
   const problem = plan === null ? say.sharing.filmRange : tooLong;
-  const record = async () => {
-    const pane = paneElement('story');
-    if (plan === null || pane === null) return;
-    const abort = new AbortController();
-    abortRef.current = abort;
-    const { store: runStore } = controller.run;
-    const { signal } = runStore;
-    signal.addEventListener('abort', () => abort.abort());
-    const previousCursor = store.getState().cursor;
-    controller.pause();
-    runStore.setState({ filmedFrom: previousCursor });
-    setShare(0);
-    try {
-      const videoBlob = await renderVideo(
-        pane,
-        plan,
-        async (at) => {
-          await controller.seek(at);
-          await controller.idle();
-          await new Promise((painted) => requestAnimationFrame(() => requestAnimationFrame(painted)));
-          return { line: imageAttributionFor(store.getState(), pane), pace: store.getState().pace };
-        },
-        setShare,
-        abort.signal,
-      );
-      if (videoBlob !== null) saveFile('raftide-story.webm', videoBlob);
-    } catch (error) {
-      controller.toast('problem', say.sharing.failed(messageOf(error)));
-    }
-    setShare(null);
-    if (!signal.aborted) await controller.seek(previousCursor);
-    runStore.setState({ filmedFrom: null });
-  };
   const fieldClass = 'num h-[30px] w-[86px] rounded-md border border-line bg-paper px-2 text-xs';
   return (
     <ShareSection title={say.sharing.film} words={say.sharing.filmWords}>
@@ -86,20 +65,47 @@ export function VideoSection() {
           {say.sharing.to}
           <input className={fieldClass} value={to} onChange={(event) => setTo(event.target.value)} />
         </label>
-        {share === null ? (
-          <Button disabled={problem !== ''} onClick={() => void record()}>
-            {say.sharing.record}
-          </Button>
-        ) : (
-          <Progress
-            done={share}
-            total={1}
-            label={say.sharing.film}
-            onCancel={() => abortRef.current?.abort()}
-          />
-        )}
+        <RecordButton
+          shots={plan === null || problem !== '' ? null : async () => rangeShots(controller, plan)}
+        />
       </div>
       <p className="mt-1 text-2xs text-ink-3">{problem === '' ? say.sharing.filmFrames(frames) : problem}</p>
     </ShareSection>
+  );
+}
+
+/** The button that records a video of `shots`, or the progress of that. It is disabled without any. */
+function RecordButton({ shots }: { shots: (() => Promise<AsyncIterable<Shot>>) | null }) {
+  const { store, controller } = usePage();
+  const [share, setShare] = useState<number | null>(null);
+  const abortRef = useRef<AbortController | null>(null);
+  useEffect(() => () => abortRef.current?.abort(), []);
+  const record = async () => {
+    if (shots === null) return;
+    const abort = new AbortController();
+    abortRef.current = abort;
+    const { store: runStore } = controller.run;
+    const { signal } = runStore;
+    signal.addEventListener('abort', () => abort.abort());
+    const previousCursor = store.getState().cursor;
+    controller.pause();
+    runStore.setState({ filmedFrom: previousCursor });
+    setShare(0);
+    try {
+      const videoBlob = await renderVideo(controller, await shots(), setShare, abort.signal);
+      if (videoBlob !== null) saveFile('raftide-story.webm', videoBlob);
+    } catch (error) {
+      controller.toast('problem', say.sharing.failed(messageOf(error)));
+    }
+    setShare(null);
+    if (!signal.aborted) await controller.seek(previousCursor);
+    runStore.setState({ filmedFrom: null });
+  };
+  return share === null ? (
+    <Button disabled={shots === null} onClick={() => void record()}>
+      {say.sharing.record}
+    </Button>
+  ) : (
+    <Progress done={share} total={1} label={say.sharing.film} onCancel={() => abortRef.current?.abort()} />
   );
 }

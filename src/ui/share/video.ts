@@ -1,7 +1,9 @@
+import { must } from '../../base/assert.ts';
 import { US_PER_S, type SimTime } from '../../model/time.ts';
 import { advancePlayhead, type SpeedRange } from '../narration/pace.ts';
-import { drawSvg, embeddedFonts } from '../image/export-image.ts';
-import { ATTRIBUTION_HEIGHT, type Attribution } from '../image/attribution.ts';
+import type { Controller } from '../state/controller.ts';
+import { drawSvg, embeddedFonts, heightAboveFooter, paneElement } from '../image/export-image.ts';
+import { ATTRIBUTION_HEIGHT, imageAttributionFor } from '../image/attribution.ts';
 import { paneToSvg } from '../image/svg.ts';
 import { limitedRangeI420 } from './limited-range.ts';
 
@@ -39,58 +41,104 @@ export function laterFrameTimes({ from, to, rate }: VideoPlan, pace: readonly Sp
   return times;
 }
 
-/**
- * Renders a pane as a WebM video, or returns null if cancelled. The run seeks to each frame's exact time, so a slow machine gives the same
- * video. `show` seeks, and resolves once the frame is drawn, with its source line and the page's speed ranges there. `progress` gets the fraction done.
- */
+/** A picture that the page is showing for a video. */
+export interface Shot {
+  /** How many frames show the picture. */
+  readonly frames: number;
+  /** The fraction of the video that is done after this picture. */
+  readonly share: number;
+}
+
+/** Seeks to each frame's exact time in a range of the run, so that a slow machine gives the same video. */
+export async function* rangeShots(controller: Controller, plan: VideoPlan): AsyncGenerator<Shot> {
+  let at: SimTime | undefined = plan.from;
+  for (let i = 0; at !== undefined; i++) {
+    await controller.seek(at);
+    await controller.idle();
+    // A range of slow motion is known only once the playhead reaches it, so plan the remaining frames again. Skip it if the video would get
+    // too long.
+    const rest: VideoPlan = { ...plan, from: at };
+    const pacedTimes = laterFrameTimes(rest, controller.store.getState().pace);
+    const times: SimTime[] =
+      i + pacedTimes.length < VIDEO_FRAMES_MAX ? pacedTimes : laterFrameTimes(rest, []);
+    yield { frames: 1, share: (i + 1) / (i + 1 + times.length) };
+    [at] = times;
+  }
+}
+
+/** Renders the story view at each shot as a WebM video, or returns null if canceled. `progress` gets the fraction done. */
 export async function renderVideo(
-  pane: HTMLElement,
-  plan: VideoPlan,
-  show: (at: SimTime) => Promise<{ line: Attribution; pace: readonly SpeedRange[] }>,
+  controller: Controller,
+  shots: AsyncIterable<Shot>,
   progress: (share: number) => void,
   signal: AbortSignal,
 ): Promise<Blob | null> {
   const [fonts, media] = await Promise.all([embeddedFonts(), import('mediabunny')]);
-  // Video encoders need an even width and height.
-  const [width, height] = [pane.clientWidth & ~1, pane.clientHeight & ~1];
-  const canvas = new OffscreenCanvas(width, height + ATTRIBUTION_HEIGHT);
-  const ctx = canvas.getContext('2d', { willReadFrequently: true });
-  if (ctx === null) throw new Error('the browser could not create a canvas');
   const target = new media.BufferTarget();
   const output = new media.Output({ format: new media.WebMOutputFormat(), target });
   const source = new media.VideoSampleSource({ codec: 'vp8', bitrate: media.QUALITY_HIGH });
   output.addVideoTrack(source, { frameRate: FRAMES_PER_S });
   await output.start();
-  let at: SimTime | undefined = plan.from;
-  for (let i = 0; at !== undefined; i++) {
-    if (signal.aborted) {
-      await output.cancel();
-      return null;
+  let ctx: OffscreenCanvasRenderingContext2D | null = null;
+  let written = 0;
+  for await (const { frames, share } of shots) {
+    const pane = await drawnPane(controller, signal);
+    if (pane === null) break;
+    ctx ??= canvasFor(pane);
+    const { width, height } = ctx.canvas;
+    const line = imageAttributionFor(controller.store.getState(), pane);
+    await drawSvg(ctx, paneToSvg(pane, height - ATTRIBUTION_HEIGHT, fonts, line, '.lesson-foot'));
+    const pixels = limitedRangeI420(ctx.getImageData(0, 0, width, height).data, width, height);
+    // A still picture is encoded once a second, and again as its last frame, since a player may not show a frame that lasts longer.
+    for (let left = frames; left > 0;) {
+      const length = Math.min(FRAMES_PER_S, Math.max(1, left - 1));
+      const sample = new media.VideoSample(pixels, {
+        format: 'I420',
+        codedWidth: width,
+        codedHeight: height,
+        colorSpace: LIMITED_RANGE,
+        timestamp: written / FRAMES_PER_S,
+        duration: length / FRAMES_PER_S,
+      });
+      await source.add(sample);
+      sample.close();
+      written += length;
+      left -= length;
     }
-    const { line, pace } = await show(at);
-    await drawSvg(ctx, paneToSvg(pane, height, fonts, line));
-    const { data } = ctx.getImageData(0, 0, canvas.width, canvas.height);
-    const sample = new media.VideoSample(limitedRangeI420(data, canvas.width, canvas.height), {
-      format: 'I420',
-      codedWidth: canvas.width,
-      codedHeight: canvas.height,
-      colorSpace: LIMITED_RANGE,
-      timestamp: i / FRAMES_PER_S,
-      duration: 1 / FRAMES_PER_S,
-    });
-    await source.add(sample);
-    sample.close();
-    // A range of slow motion is known only once the playhead reaches it, so plan the remaining frames again. Skip it if the video would get
-    // too long.
-    const rest: VideoPlan = { ...plan, from: at };
-    const pacedTimes = laterFrameTimes(rest, pace);
-    const times: SimTime[] =
-      i + pacedTimes.length < VIDEO_FRAMES_MAX ? pacedTimes : laterFrameTimes(rest, []);
-    progress((i + 1) / (i + 1 + times.length));
-    [at] = times;
+    progress(share);
+  }
+  if (signal.aborted) {
+    await output.cancel();
+    return null;
   }
   await output.finalize();
   const { buffer } = target;
   if (buffer === null) throw new Error('the encoder did not produce a video');
   return new Blob([buffer], { type: 'video/webm' });
+}
+
+/** Makes the canvas for a pane's video. A lesson's buttons are left out. */
+function canvasFor(pane: HTMLElement): OffscreenCanvasRenderingContext2D {
+  const height = pane.matches('[data-lesson]') ? heightAboveFooter(pane) : pane.clientHeight;
+  // Video encoders need an even width and height.
+  const canvas = new OffscreenCanvas(pane.clientWidth & ~1, (height & ~1) + ATTRIBUTION_HEIGHT);
+  return must(canvas.getContext('2d', { willReadFrequently: true }), 'a canvas');
+}
+
+/** Waits until the story view has its data and has finished drawing, and returns it; null once `signal` is aborted. */
+async function drawnPane(controller: Controller, signal: AbortSignal): Promise<HTMLElement | null> {
+  const painted = () => new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  await controller.idle();
+  do await painted();
+  while (!signal.aborted && document.querySelector('[data-screen-loading]') !== null);
+  const pane = paneElement('story');
+  // A lesson's caption and rings arrive with a transition.
+  if (pane?.matches('[data-stop]') === true) {
+    const animations = pane.getAnimations({ subtree: true });
+    await Promise.allSettled(
+      animations.flatMap((each) => (each instanceof CSSTransition ? each.finished : [])),
+    );
+    await painted();
+  }
+  return signal.aborted ? null : must(pane, 'the story view');
 }

@@ -15,7 +15,7 @@ import { crashOf, type DialogId } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { prefetchWhenIdle, lazyWithPrefetch, lazyComponent } from '../widgets/lazy-with-prefetch.ts';
 import { CrashAlert, Toasts } from './notices.tsx';
-import { StoryView } from '../story/story-view.tsx';
+import { RunView } from '../lesson/run-view.tsx';
 import { lessonIfOpen } from '../state/lesson.ts';
 import { BreakScreen, LessonView, Path } from './lazy-screens.ts';
 
@@ -149,7 +149,7 @@ function CurrentScreen() {
     <>
       {screen.kind === 'path' && withErrorBoundary(<Path screen={screen} />, <HeaderBar />)}
       {screen.kind === 'run' && <HeaderBar />}
-      {screen.kind === 'run' && withErrorBoundary(hasLesson ? <LessonView /> : <StoryView />, null)}
+      {screen.kind === 'run' && withErrorBoundary(hasLesson ? <LessonView /> : <RunView />, null)}
       {rule === null && !isFramed && (
         <ErrorBoundary name={say.dock.title} shows={screen}>
           <Dock />

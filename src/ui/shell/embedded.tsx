@@ -1,3 +1,5 @@
+import type { ToolId } from '../../scenario/link/viewpoint.ts';
+import { RunView } from '../lesson/run-view.tsx';
 import { Dock } from '../dock/dock.tsx';
 import { DockToolPane } from '../dock/tool.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -37,17 +39,7 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
         <EmbedHeader isFramed={isLessonOrRuleView} />
         <HeaderNotes hasRun />
         <ErrorBoundary name={say.errors.part.screen} shows={screen}>
-          {hasLesson || rule !== null ? (
-            framedView
-          ) : (
-            <StoryView>
-              {tool !== null && (
-                <div className="embedded-tool">
-                  <DockToolPane id={tool} />
-                </div>
-              )}
-            </StoryView>
-          )}
+          {hasLesson || rule !== null ? framedView : <PlainView tool={tool} />}
           {isDocked && rule === null && !showsClaims ? (
             <Dock />
           ) : (
@@ -59,6 +51,17 @@ export function EmbeddedPage({ view }: { view: EmbedView }) {
       </div>
       <Toasts />
     </>
+  );
+}
+
+function PlainView({ tool }: { tool: ToolId | null }) {
+  if (tool === null) return <RunView />;
+  return (
+    <StoryView>
+      <div className="embedded-tool">
+        <DockToolPane id={tool} />
+      </div>
+    </StoryView>
   );
 }
 

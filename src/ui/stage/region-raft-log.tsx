@@ -9,6 +9,7 @@ import {
   entryWidthInSlots,
   formatWrite,
 } from '../causes/log-entries.tsx';
+import { pinnedLogOf } from '../state/picture-on-screen.ts';
 import { say } from '../strings/index.ts';
 import { raftLogPictureAt } from '../subjects/log.ts';
 import type { LogPicture, LogRow } from '../subjects/log.ts';
@@ -77,7 +78,7 @@ export function RegionRaftLog({
           return (
             peer !== undefined && (
               <div key={peer.store} className="pointer-events-none flex" data-mark="log" style={style}>
-                {indexes.length === 0 && region === state.pinnedLog ? (
+                {indexes.length === 0 && region === pinnedLogOf(state) ? (
                   <small className="self-center truncate pl-2 text-xs text-ink-2">
                     {words.idle(peer.last)}
                   </small>

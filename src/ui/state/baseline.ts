@@ -8,7 +8,8 @@ import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
 import { crashOf, type UiState } from './store.ts';
-import { effectiveDisplayOptions } from './story-view-contents.ts';
+import { pictureOnScreen, type PictureState } from './picture-on-screen.ts';
+import { panesHiddenByPicture } from './story-view-contents.ts';
 import { lessonIfOpen, type Lesson } from './lesson.ts';
 import { paneHighlightedByLesson } from './highlighted-pane.ts';
 
@@ -40,17 +41,20 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 };
 
 /** True if the page can show the baseline run. In a lesson, only the chart and the drawing of cross-zone traffic can. */
-function drawsBaseline(state: Pick<UiState, 'lesson'>, design: PublishedDesignId): boolean {
-  const lesson = lessonIfOpen(state);
-  if (lesson === null || paneHighlightedByLesson(state) === 'chart') return true;
-  const { ribbons = 'both', showsLog = false, hides = [] } = effectiveDisplayOptions(state, lesson.run);
-  if (!hides.includes('chart')) return true;
-  return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
+function drawsBaseline(state: PictureState, design: PublishedDesignId): boolean {
+  if (lessonIfOpen(state) === null || paneHighlightedByLesson(state) === 'chart') return true;
+  if (!panesHiddenByPicture(state).includes('chart')) return true;
+  const { show = 'relay', ribbons = 'both' } = pictureOnScreen(state) ?? {};
+  return (
+    design === 'follower-replication' && show === 'relay' && (ribbons === 'direct' || ribbons === 'both')
+  );
 }
 
 export function baselineScenarioOfLesson(lesson: Lesson): ScenarioDoc | null {
   const design = publishedDesignOf(lesson.run);
-  return design !== null && drawsBaseline({ lesson }, design) ? baselineScenarioOf(design, lesson.run) : null;
+  return design !== null && drawsBaseline({ lesson, chosenPicture: null }, design)
+    ? baselineScenarioOf(design, lesson.run)
+    : null;
 }
 
 function wantedBy(state: UiState): Wanted | null {

@@ -1,4 +1,5 @@
-import { lessonIfOpen, timedLessonStopsOf } from './lesson.ts';
+import { lessonIfOpen } from './lesson.ts';
+import { pictureOnScreen } from './picture-on-screen.ts';
 import { brokenRuleOf, screenHidesRun } from './screen.ts';
 import { crashOf, type UiState } from './store.ts';
 
@@ -12,8 +13,7 @@ export function awaitsBrokenRuleRuns(state: UiState): boolean {
     (embed ?? 'story') !== 'story'
   )
     return false;
-  const lesson = lessonIfOpen(state);
-  const stop = lesson?.move === null ? timedLessonStopsOf(lesson)[lesson.index] : undefined;
-  const rule = brokenRuleOf(screen) ?? stop?.pairOf ?? stop?.without;
+  const isMoving = (lessonIfOpen(state)?.move ?? null) !== null;
+  const rule = brokenRuleOf(screen) ?? (isMoving ? undefined : pictureOnScreen(state)?.rule);
   return rule !== undefined && rule !== pairedRule;
 }

@@ -6,6 +6,7 @@ import {
   commandsUpTo,
   type ExerciseButton,
 } from '../../scenario/library/lessons/switches.ts';
+import { isScenePicture } from '../../scenario/pictures/catalog.ts';
 import { setCommands } from './command-edits.ts';
 import type { Controller } from './controller.ts';
 import {
@@ -16,6 +17,7 @@ import {
   lessonStopForText,
 } from './lesson.ts';
 import type { Page } from './page.ts';
+import { pictureOnScreen } from './picture-on-screen.ts';
 import { crashOf, type UiState } from './store.ts';
 
 /**
@@ -28,15 +30,10 @@ const PLAYBACK_LIMIT_US = 20 * US_PER_S;
  * Returns the lesson's explanation of what the user's "Your turn" switches have caused in the frame shown; null before the first press of a
  * switch.
  */
-export function currentExerciseFeedback({
-  lesson,
-  shown,
-  commands,
-  subjectRecords,
-  openLog,
-}: UiState): ExerciseFeedback | null {
+export function currentExerciseFeedback(state: UiState): ExerciseFeedback | null {
+  const { lesson, shown, commands, subjectRecords, openLog } = state;
   if (lesson === null || lesson.press === null || shown === null) return null;
-  const records = (lesson.panes.showsWrites && openLog?.records) ?? subjectRecords;
+  const records = (isScenePicture(pictureOnScreen(state)) ? openLog?.records : null) ?? subjectRecords;
   return lessonStopForText(lesson)?.answers?.of(shown, commandsUpTo(shown.at, commands), records) ?? null;
 }
 

@@ -4,7 +4,6 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { QuizQuestion } from '../../scenario/library/lessons/questions.ts';
 import type { LessonStop } from '../../scenario/library/lessons/step.ts';
-import type { PaneOptions } from '../../scenario/library/staging.ts';
 import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/display-choices.ts';
 import type { SpeedRange } from '../narration/pace.ts';
 import { authoredCaptionTimes } from '../narration/reading.ts';
@@ -21,11 +20,7 @@ export interface Lesson {
   /** The points at which the lesson pauses (stops). A stop that waits for an event must be one of the run's captions. */
   readonly stops: readonly LessonStop[];
   readonly times: CaptionTimes;
-  readonly panes: PaneOptions;
-  /**
-   * True if the lesson is made from a run's captions alone. The lessons of a course's path also choose their panes, and which actions their
-   * buttons name.
-   */
+  /** True if the lesson is made from a run's captions alone. A built-in lesson has its own stops, and labels its buttons itself. */
   readonly isFromCaptions: boolean;
   /** True while the lesson is shown; false once the user has left it for the full interface. */
   readonly isOpen: boolean;
@@ -66,14 +61,12 @@ export interface TimedLessonStop extends LessonStop {
 }
 
 /** Makes a lesson that is moving to its first stop. By default the stops are the run's captions. */
-export function createLesson(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' | 'panes'>> = {}): Lesson {
-  const { stops = run.beats, panes = { hides: ['chart'] } } = given;
+export function createLesson(run: ScenarioDoc, stops?: readonly LessonStop[]): Lesson {
   return {
     run,
-    stops,
+    stops: stops ?? run.beats,
     times: authoredCaptionTimes(run),
-    panes,
-    isFromCaptions: given.stops === undefined,
+    isFromCaptions: stops === undefined,
     isOpen: true,
     index: 0,
     move: { to: 0 },
@@ -86,13 +79,7 @@ export function createLesson(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stop
 
 /** Makes a lesson from a run's captions, with the view choices of its author. */
 export function createAuthoredLesson(run: ScenarioDoc, chosen: PartialDisplayChoices): Lesson {
-  const lesson = createLesson(run);
-  const { stageView: view } = chosen;
-  return {
-    ...lesson,
-    panes: { ...lesson.panes, ...(view && { view }) },
-    chosen: nonDefaultDisplayChoices(chosen),
-  };
+  return { ...createLesson(run), chosen: nonDefaultDisplayChoices(chosen) };
 }
 
 /** Returns a copy of the lesson that is moving to the stop named in a link, so that no other stop's sentence is shown first. */

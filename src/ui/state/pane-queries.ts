@@ -16,11 +16,13 @@ import { isRunReady, type UiState } from './store.ts';
 import { activeFilterRef } from './tools.ts';
 import { regionsById } from '../base/lookup.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
+import { isScenePicture } from '../../scenario/pictures/catalog.ts';
 import { regionsApplyingLate, regionsWaitingOnLog } from '../subjects/expanded-raft-log.ts';
 import type { ExpandedRaftLog } from '../subjects/expanded-raft-log.ts';
 import { chooseStoryViewContents } from './story-view-contents.ts';
 import { FAST_UPDATE_MS } from './frame-publisher.ts';
 import { lessonIfOpen } from './lesson.ts';
+import { pictureOnScreen, pinnedLogOf } from './picture-on-screen.ts';
 
 const QUERIES_EVERY_MS = 250;
 /** How many lines of the log are fetched. Fewer during playback, since nobody reads back in a log that scrolls by. */
@@ -266,7 +268,8 @@ export class PaneQueries {
  * a wait.
  */
 function logToOpen(state: UiState): Omit<ExpandedRaftLog, 'records'> | null {
-  const { scenario, frame, pinnedLog, openLog, cursor, playing, rate } = state;
+  const { scenario, frame, openLog, cursor, playing, rate } = state;
+  const pinnedLog = pinnedLogOf(state);
   if (scenario === null || frame === null || (isImportedScenario(scenario) && pinnedLog === null))
     return null;
   const subject = diagramSubjectFor(scenario);
@@ -274,9 +277,9 @@ function logToOpen(state: UiState): Omit<ExpandedRaftLog, 'records'> | null {
   const hasRoom = ['plain', 'reads'].includes(shown) && !hasLocks;
   const stalledRegions = [...regionsWaitingOnLog(frame), ...(hasRoom ? regionsApplyingLate(frame) : [])];
   const region = [
+    isScenePicture(pictureOnScreen(state)) ? frame.regions[0]?.id : null,
     pinnedLog,
     subject.is === 'log' ? subject.region : null,
-    lessonIfOpen(state)?.panes.showsWrites ? 1 : null,
     stalledRegions.find((id) => id === openLog?.region),
     ...stalledRegions,
   ].find((id) => regionsById(frame.regions).has(id ?? 0));

@@ -27,13 +27,17 @@ export function ruleToExplain({
   if (scenario === null) return null;
   const story = libraryDoc(scenario.id);
   const userDisabledRules = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
+  const captionedRule = scenario.beats.findLast(({ picture }) => picture?.rule !== undefined)?.picture?.rule;
   const ownRule =
     userDisabledRules.length === 0 ? safetyRuleOfStory(scenario.id) : ruleById(userDisabledRules.join());
   const isUnchangedStory = isDeepEqual({ ...scenario, commands, rules: story?.rules }, story);
   const isStoryRuleCause =
     ownRule !== null && isShownBy(ownRule, scenario.id) && (isUnchangedStory || !runHasFindings(run));
   const fallback = runHasFindings(run) || userDisabledRules.length > 0 ? EXPLAIN_ANY_VIOLATION : null;
-  return ruleRunWasOpenedFrom({ scenario, openedFromRule }) ?? (isStoryRuleCause ? ownRule.id : fallback);
+  return (
+    ruleRunWasOpenedFrom({ scenario, openedFromRule }) ??
+    (isStoryRuleCause ? ownRule.id : (fallback ?? captionedRule ?? null))
+  );
 }
 
 /** True if the run has a violation or another finding, as far as it has been computed. */

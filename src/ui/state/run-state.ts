@@ -2,6 +2,7 @@ import type { Action } from '../../model/command.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { LogWindow } from '../../model/log.ts';
+import type { CaptionPicture } from '../../model/picture.ts';
 import type { RangeTable, TimeRange } from '../../model/range.ts';
 import type { TimeAxisMark, SeriesWindow } from '../../model/series.ts';
 import type {
@@ -135,6 +136,8 @@ export interface RunState extends DisplayChoices {
   readonly txnLives: readonly TxnTimeline[];
   /** A caption set by a demo script, shown in place of the page's own narration. */
   readonly ownCaption: string | null;
+  /** A picture that an author is previewing or a demo script has chosen, shown in place of the page's own. */
+  readonly chosenPicture: CaptionPicture | null;
   /** The action of the button that was just clicked, until the engine has answered. */
   readonly clicked: Action | null;
   readonly journal: WriteAndLagWindow | null;
@@ -214,6 +217,7 @@ export const NO_RUN: RunState = {
   followedTxn: null,
   txnLives: [],
   ownCaption: null,
+  chosenPicture: null,
   clicked: null,
   journal: null,
   delivered: [],

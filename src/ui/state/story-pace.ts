@@ -7,6 +7,7 @@ import { slowMotionForSteps, STEP_DISPLAY_US, undoSlowMotion, type SpeedRange } 
 import { storyProgressAt, fastForwardRanges, captionReadingPace } from '../narration/reading.ts';
 import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-motion.ts';
 import { timedLessonStopsOf } from './lesson.ts';
+import { pictureOnScreen } from './picture-on-screen.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
@@ -17,8 +18,7 @@ export function playbackSpeedRangesOf(
 ): readonly SpeedRange[] {
   const { holdAt, lesson, commands } = state;
   if (lesson?.isOpen === true) {
-    const { showsWrites, showsElection } = lesson.panes;
-    const writes = showsWrites && !showsElection ? writeSlowMotion(commands) : [];
+    const writes = pictureOnScreen(state)?.show === 'writes' ? writeSlowMotion(commands) : [];
     return [...lesson.pace, ...writes, ...lessonSlowMotion(lesson.stops)];
   }
   const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];

@@ -1,30 +1,30 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
+import type { CaptionPicture, PictureId } from '../../model/picture.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { displayOptionsOf } from '../../scenario/library/staging.ts';
-import type {
-  StoryPaneId,
-  PaneOptions,
-  StageView,
-  StoryDisplayOptions,
-} from '../../scenario/library/staging.ts';
+import type { StoryPaneId, StageView, StoryDisplayOptions } from '../../scenario/library/staging.ts';
+import { isStandalonePicture, panesOfPicture } from '../../scenario/pictures/catalog.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { shownChangefeedId } from '../base/lookup.ts';
 import { isUpstreamLost } from '../base/playable.ts';
-import { pictureHasTrait, hasOwnPicture, diagramSubjectFor } from '../subjects/for-story.ts';
+import { pictureHasTrait, hasOwnPicture, diagramSubjectFor, firstKeyOf } from '../subjects/for-story.ts';
 import type { StoryDiagramSubject } from '../subjects/subject.ts';
 import { paneHighlightedByLesson } from './highlighted-pane.ts';
 import type { UiState } from './store.ts';
 import { stagePartOfEmbed } from './tools.ts';
 import { txnStripContentOf, type TxnStripContent } from './txn-strip.ts';
-import { lessonStopForDrawing } from './lesson.ts';
+import { lessonIfOpen } from './lesson.ts';
+import { pictureOnScreen, type PictureState } from './picture-on-screen.ts';
 
 /** What the story view shows now: its panes, its picture and its changefeed. */
 export interface StoryViewContents {
   readonly staging: StoryDisplayOptions;
+  /** The picture that a caption, an author or a script has chosen; null for the scenario's own view. */
+  readonly picture: CaptionPicture | null;
   readonly subject: StoryDiagramSubject;
   readonly changefeed: ChangefeedId | null;
   /** True if the run has a changefeed at any time, so that the cluster diagram's layout does not change when one is created. */
@@ -47,24 +47,48 @@ export interface StoryViewContents {
   readonly foldsUpstream: boolean;
 }
 
-/** Returns the story's display settings (its staging), overridden by the panes that the open lesson chooses. */
-export function effectiveDisplayOptions(
-  state: Pick<UiState, 'lesson'>,
-  scenario: ScenarioDoc,
-): StoryDisplayOptions {
-  return { ...displayOptionsOf(scenario), ...panesOf(state) };
-}
-
-/** Returns the view that a run opens with: the one that the lesson in `state` chooses, else the story's. */
+/** Returns the view that a run opens with: the one that the author of the lesson in `state` chose, else the story's. */
 export function initialStageView(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
-  return (state && panesOf(state))?.view ?? (scenario && displayOptionsOf(scenario).view) ?? 'own';
+  return state?.lesson?.chosen?.stageView ?? (scenario && displayOptionsOf(scenario).view) ?? 'own';
 }
 
-function panesOf({ lesson }: Pick<UiState, 'lesson'>): PaneOptions | undefined {
-  if (lesson?.isOpen !== true) return lesson?.panes.view && { view: lesson.panes.view };
-  const panes = { ...lesson.panes, ...lessonStopForDrawing(lesson)?.panes };
-  return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
+/** Returns the panes that a picture leaves out. A lesson whose captions choose no picture leaves out the chart. */
+export function panesHiddenByPicture(state: PictureState): readonly StoryPaneId[] {
+  const picture = pictureOnScreen(state);
+  if (picture === null) return lessonIfOpen(state) === null ? [] : ['switch', 'chart'];
+  const drawn = panesOfPicture(picture);
+  return [
+    'switch',
+    ...(picture.show === 'cluster' ? (['tide'] as const) : []),
+    ...(['cluster', 'regions', 'sink', 'chart'] as const).filter((pane) => !drawn.includes(pane)),
+  ];
 }
+
+/** Returns the story's display options, without the details that the picture conceals. */
+function stagingOf(scenario: ScenarioDoc, picture: CaptionPicture | null): StoryDisplayOptions {
+  return {
+    ...displayOptionsOf(scenario),
+    ...(picture?.conceals?.includes('load') && { showsLoad: false }),
+    ...(picture?.conceals?.includes('pd') && { showsPd: false }),
+  };
+}
+
+/** Fills in the default key of the clocks from the present commands, since the scenario lacks those that the user has added since. */
+function withKeyOfClocks(picture: CaptionPicture | null, state: UiState): CaptionPicture | null {
+  const key = picture?.show === 'clocks' ? firstKeyOf(state) : null;
+  return picture === null || key === null ? picture : { key, ...picture };
+}
+
+/** The part of the story view that draws each picture, other than those of subjects. */
+const VIEW_BY_PICTURE: Partial<Record<PictureId, StoryViewContents['shown']>> = {
+  stage: 'plain',
+  cluster: 'plain',
+  tide: 'plain',
+  sorter: 'sorter',
+  reads: 'reads',
+  views: 'board',
+  stores: 'board',
+};
 
 /** Decides what the story view shows. Before there is a frame, the scenario alone decides. `isPhone` affects only `hidden`. */
 export function chooseStoryViewContents(
@@ -73,22 +97,22 @@ export function chooseStoryViewContents(
   state: UiState,
   isPhone = false,
 ): StoryViewContents {
-  const displayOptions = effectiveDisplayOptions(state, scenario);
-  const subject = diagramSubjectFor(scenario, displayOptions);
+  const picture = pictureOnScreen(state);
+  const displayOptions = stagingOf(scenario, picture);
+  const subject = diagramSubjectFor(scenario, withKeyOfClocks(picture, state));
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 ||
     (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
-  const showsSorter = state.stageView === 'sorter' && hasChangefeed;
+  const showsSorter = (picture?.show ?? state.stageView) === 'sorter' && hasChangefeed;
   const showsWholeStage = stagePartOfEmbed(state.embed) === null;
-  const txns = txnsOf(scenario, displayOptions, state, showsWholeStage && !showsSorter);
+  const hasRoomForTxns = showsWholeStage && !showsSorter && isAmongServers(picture);
+  const txns = txnsOf(scenario, displayOptions, state, hasRoomForTxns);
   const storyOwnView = showsWholeStage
     ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
     : null;
-  const defaultView =
-    (state.stageView === 'own' && paneHighlightedByLesson(state) !== 'tide' ? storyOwnView : null) ?? 'plain';
-  const shownView = showsSorter ? 'sorter' : defaultView;
+  const shownView = shownViewOf(state, storyOwnView, showsSorter);
   const hiddenPanes = new Set([
-    ...hiddenByStaging(displayOptions, state, shownView),
+    ...hiddenInLesson(state, shownView),
     ...hiddenByEmbed(state, shownView, subject),
     ...(isPhone ? hiddenOnPhone(state) : []),
   ]);
@@ -96,8 +120,9 @@ export function chooseStoryViewContents(
     showsWholeStage && hasChangefeed && !txns.hasLedger && hasSeenSorter(displayOptions, state);
   return {
     staging: displayOptions,
+    picture,
     subject,
-    changefeed: frame && shownChangefeedId(frame, scenario, state.changefeed),
+    changefeed: frame && shownChangefeedId(frame, scenario, picture?.changefeed ?? state.changefeed),
     hasChangefeed,
     own: storyOwnView,
     shown: shownView,
@@ -107,6 +132,27 @@ export function chooseStoryViewContents(
     ...txns,
     foldsUpstream: shownView === 'picture' && showsDisaster(subject, frame),
   };
+}
+
+/**
+ * Returns the view that draws the chosen picture, or else the one that the switch above the cluster diagram has selected. In that case, a
+ * lesson that points at the watermarks shows them instead.
+ */
+function shownViewOf(
+  state: UiState,
+  own: StoryViewContents['own'],
+  showsSorter: boolean,
+): StoryViewContents['shown'] {
+  const picture = pictureOnScreen(state);
+  if (picture !== null)
+    return isStandalonePicture(picture) ? 'plain' : (VIEW_BY_PICTURE[picture.show] ?? 'picture');
+  if (showsSorter) return 'sorter';
+  return (state.stageView === 'own' && paneHighlightedByLesson(state) !== 'tide' ? own : null) ?? 'plain';
+}
+
+/** True if the servers are drawn, whose rows the strip of a transaction and the ledger belong to. */
+function isAmongServers(picture: CaptionPicture | null): boolean {
+  return picture === null || (picture.show !== 'accounts' && panesOfPicture(picture).includes('cluster'));
 }
 
 function ownOf(
@@ -152,14 +198,11 @@ function chartedDesign(state: UiState, frame: Frame | null): PublishedDesignId |
 }
 
 /**
- * Returns the panes that the story or lesson hides, except the pane that the lesson currently points at. If a story's own picture is shown,
+ * Returns the panes that the picture hides, except the pane that the lesson currently points at. If a story's own picture is shown,
  * only the chart can reappear this way, since the picture draws the servers and Regions itself.
  */
-function hiddenByStaging(
-  { hides = [] }: StoryDisplayOptions,
-  state: UiState,
-  shown: StoryViewContents['shown'],
-): readonly StoryPaneId[] {
+function hiddenInLesson(state: UiState, shown: StoryViewContents['shown']): readonly StoryPaneId[] {
+  const hides = panesHiddenByPicture(state);
   const highlightedPane = paneHighlightedByLesson(state);
   return highlightedPane === 'chart' || shown === 'plain'
     ? hides.filter((pane) => pane !== highlightedPane)

@@ -35,7 +35,7 @@ export function stageContentOptionsOf(
   const isCramped = state.embed !== null || lessonIfOpen(state) !== null;
   const needsPd = composed.staging.showsPd === true || (frame !== null && isPdTroubled(frame));
   return {
-    hasChangefeed: composed.hasChangefeed || onlyPart === 'tide',
+    hasChangefeed: drawsChangefeed(composed) || onlyPart === 'tide',
     hasPd: !hidden.has('cluster') && (!isCramped || needsPd),
     isPdOptional: !needsPd,
     hasLocks: composed.hasLocks,
@@ -66,6 +66,10 @@ export function stageContentOptionsOf(
       isCramped &&
       !(paneHighlightedByLesson(state) === 'sink' && lessonIfOpen(state) !== null && !hidden.has('sink')),
   };
+}
+
+function drawsChangefeed({ hasChangefeed, hidden }: StoryViewContents): boolean {
+  return hasChangefeed && !hidden.has('tide');
 }
 
 /**

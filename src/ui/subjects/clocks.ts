@@ -39,6 +39,8 @@ export interface TimestampClock {
     readonly ts: Ts;
     readonly from: MaxTsOrigin;
   };
+  /** True for a store that caches batches of timestamps from PD. `ts` is then the next one that it will use. */
+  readonly isCache?: true;
   /** For PD: the saved bound below which it may grant timestamps. */
   readonly boundTs: Ts | null;
 }
@@ -79,6 +81,7 @@ export function clocksPictureAt(
       jumpedFrom: null,
       boundTs: leads && savedMs > 0 ? composeTs(savedMs, 0) : null,
     }));
+  const hasCaches = frame.stores.some(({ tsCached, isOutOfTimestamps }) => tsCached > 0 || isOutOfTimestamps);
   const stores = frame.stores
     .filter(({ cluster }) => cluster === 'upstream')
     .slice(0, STORES_MAX)
@@ -90,6 +93,7 @@ export function clocksPictureAt(
       isBehind: key !== null && clockTs < pastTs - (id === leader ? 0 : CACHED_MAX),
       jumpedFrom: jumps.get(id) ?? null,
       boundTs: null,
+      ...(hasCaches && { isCache: true as const }),
       // Show the clock's jump only if it was large, and the latest timestamp in use is still close to where it landed.
       ...(lifted &&
         pastTs - lifted.to <= JUMP_MIN &&

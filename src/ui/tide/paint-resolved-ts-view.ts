@@ -73,10 +73,12 @@ export function paintResolvedTsView(
       stuckColumns.includes(column),
     );
   const nearThresholdPx = 24 * Math.max(1, context.unit);
+  // A ring around a resolved ts takes in its timestamp, which is printed below the line.
+  const partH = (context.picture?.conceals?.includes('timestamps') === true ? 1.5 : 2) * nearThresholdPx;
   for (const { column, ageUs } of columns)
     context.parts.push([
       `tide:${column.regions[0]}`,
-      rect(column.x, yOf(ageUs) - nearThresholdPx, column.w, 1.5 * nearThresholdPx),
+      rect(column.x, yOf(ageUs) - nearThresholdPx, column.w, partH),
     ]);
   paintSinking(context, columns, yOf, checkpointY ?? box.y + box.h);
   if (context.hasDetail) for (const column of columns) paintHolders(context, column, yOf);
@@ -354,7 +356,7 @@ function nameTimestamps(
   const words = say.story.stage;
   const bottom = box.y + box.h;
   const stampOf = (mark: Mark) =>
-    context.staging.conceals?.includes('timestamps') === true ? '' : shortTs(mark?.ts ?? TS_ZERO);
+    context.picture?.conceals?.includes('timestamps') === true ? '' : shortTs(mark?.ts ?? TS_ZERO);
   const levelOf = (mark: Mark, y: number, meaning: string) => ({
     at: mark?.y ?? null,
     y: mark?.y ?? y,
@@ -371,7 +373,7 @@ function nameTimestamps(
     { part: 'tide:resolved-ts', name: words.resolvedTs, colour: colours.s1, ...resolvedLevel },
     { part: 'tide:checkpoint', name: words.checkpoint, colour: colours.deep, ...checkpointLevel },
   ]);
-  if (layout.isCompact || context.staging.conceals?.includes('timestamps') === true) return;
+  if (layout.isCompact || context.picture?.conceals?.includes('timestamps') === true) return;
   const pushTimestamp = (id: string, { ts, y }: NonNullable<Mark>, bounds: Rect) =>
     context.labels.push({
       kind: 'timestamp',

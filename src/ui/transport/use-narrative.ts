@@ -25,6 +25,7 @@ export function useThrottledUiState(): UiState {
     state.playing ? null : state.ownWrite,
     state.clicked,
     state.ownCaption,
+    state.chosenPicture,
     state.experiment === null,
     state.playing ? null : state.experiment,
     state.playing ? null : state.journal,

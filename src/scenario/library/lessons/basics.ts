@@ -1,17 +1,11 @@
-import type { PaneOptions } from '../staging.ts';
 import { ELECTION_SCENARIO, MERGE_SCENARIO } from './basics-runs.ts';
 import { DISK_EXERCISE, ELECTION_EXERCISE, IDLE_READ_WORKLOAD, REGION_EXERCISE } from './basics-turns.ts';
 import { triggerAtSeconds, type LearningPathStep } from './step.ts';
-
-const WRITES: PaneOptions = { showsWrites: true };
-const ELECTION_PANE_OPTIONS: PaneOptions = { showsWrites: true, showsElection: true };
-const CLUSTER_PANE_OPTIONS: PaneOptions = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
 
 export const BASICS_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'one-write',
     sets: { workload: [IDLE_READ_WORKLOAD] },
-    panes: WRITES,
     stops: [
       {
         id: 'leader',
@@ -19,6 +13,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Three servers, called stores, keep the same log: a list of writes. One of them, **the leader**, handles the client’s writes.',
         points: 'write:leader',
+        picture: { show: 'writes' },
       },
       {
         id: 'memory',
@@ -62,7 +57,6 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'one-write',
-    panes: WRITES,
     stops: [
       {
         id: 'too-few',
@@ -70,6 +64,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Two disks have stalled. The followers have **a=4 in memory**, but do not acknowledge it to the leader. Why keep the client waiting?',
         points: 'write:memory',
+        picture: { show: 'writes' },
         button: 'Cut the power',
       },
       {
@@ -86,13 +81,12 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The rule: a follower only acknowledges what is on its disk. Without it, the client gets an OK, but **its write is lost**.',
         points: 'write:loss',
-        without: 'R-ACK-AFTER-PERSIST',
+        picture: { show: 'writes', rule: 'R-ACK-AFTER-PERSIST' },
       },
     ],
   },
   {
     run: ELECTION_SCENARIO,
-    panes: { ...ELECTION_PANE_OPTIONS, showsTimers: true },
     stops: [
       {
         id: 'heartbeats',
@@ -100,7 +94,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'What if the leader crashes? Its followers need to notice, so it regularly sends them “I’m alive” messages, called **heartbeats**.',
         points: 'write:speech',
-        panes: { conceals: ['timers', 'terms'] },
+        picture: { show: 'election', with: ['timers'], conceals: ['timers', 'terms'] },
         button: 'Kill store 1',
       },
       {
@@ -109,7 +103,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The followers are not notified of the crash. But each has **an election timer** with a random timeout, which heartbeats no longer reset.',
         points: 'write:timer',
-        panes: { conceals: ['terms'] },
+        picture: { show: 'election', with: ['timers'], conceals: ['terms'] },
         button: 'Let it expire',
       },
       {
@@ -119,6 +113,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Store 3 timed out first, so it becomes **a candidate**. It starts a new numbered election period, called a term, and requests votes.',
         points: 'write:candidate',
+        picture: { show: 'election', with: ['timers'] },
         button: 'Count the votes',
       },
       {
@@ -150,7 +145,6 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'incomplete-log',
-    panes: ELECTION_PANE_OPTIONS,
     stops: [
       {
         id: 'behind',
@@ -158,6 +152,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Can any store become leader? The second write is committed, but the link to store 3 is slow, so it is **still missing** there.',
         points: 'write:missing',
+        picture: { show: 'election' },
         button: 'Let it request votes',
       },
       {
@@ -175,13 +170,12 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The rule: never vote for a candidate whose log is behind yours. Without it, store 3 wins, and **a committed write is lost**.',
         points: 'write:loss',
-        without: 'R-VOTE-LOG-CHECK',
+        picture: { show: 'election', rule: 'R-VOTE-LOG-CHECK' },
       },
     ],
   },
   {
     story: 'hot-region',
-    panes: CLUSTER_PANE_OPTIONS,
     stops: [
       {
         id: 'one',
@@ -189,7 +183,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A Region is a range of keys. **This one** contains all keys. Its leader replicates writes to other data centers, called availability zones (AZs).',
         points: 'region:1',
-        panes: { showsLoad: false, showsPd: false },
+        picture: { show: 'stage', conceals: ['timestamps', 'pd', 'load'], scale: 1.8 },
       },
       {
         id: 'hot',
@@ -197,7 +191,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The dots are requests, and **the leader** measures their rate. A Region that stays this busy is a hotspot, and is split in two.',
         points: 'peer:1@1',
-        panes: { showsPd: false },
+        picture: { show: 'stage', conceals: ['timestamps', 'pd'], scale: 1.8 },
         button: 'Split the Region',
       },
       {
@@ -206,8 +200,8 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Each half is a Region that elects its own leader. But no data has moved, and both leaders are on **store 1**.',
         points: 'store:1',
-        // Hide the leaders' load at this caption: it is averaged over the last second, most of which came before the split.
-        panes: { showsLoad: false, showsPd: false },
+        // The leaders' load is averaged over the last second, most of which came before the split.
+        picture: { show: 'stage', conceals: ['timestamps', 'pd', 'load'], scale: 1.8 },
         button: 'Transfer leader',
       },
       {
@@ -216,12 +210,12 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The cluster’s manager, the Placement Driver (PD), has transferred **one leader** to store 2. Now two stores share the load.',
         points: 'peer:1@2',
+        picture: { show: 'stage', conceals: ['timestamps'], scale: 1.8 },
       },
     ],
   },
   {
     run: MERGE_SCENARIO,
-    panes: CLUSTER_PANE_OPTIONS,
     stops: [
       {
         id: 'small',
@@ -229,6 +223,7 @@ export const BASICS_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Every Region sends its own messages, shown as arrows. To reduce them, PD can merge **Region 1** into its neighbor if both are small.',
         points: 'region:1',
+        picture: { show: 'stage', conceals: ['timestamps'], scale: 1.8 },
         button: 'Start the merge',
       },
       {

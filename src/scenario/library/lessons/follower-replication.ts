@@ -1,5 +1,5 @@
 import { defineFeedback } from './answer.ts';
-import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 import { killRestartButton } from './switches.ts';
 
 /**
@@ -51,7 +51,6 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'fr-three-az-learners',
     load: LIGHT_LOAD,
-    panes: { hides: HIDE_ALL_PANES, ribbons: 'direct' },
     stops: [
       {
         id: 'leader',
@@ -59,6 +58,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'TiKV keeps copies of its data on several servers, called stores. **The leader** receives each write, and sends it to all the others.',
         points: 'role:leader',
+        picture: { show: 'relay', ribbons: 'direct' },
       },
       {
         id: 'roles',
@@ -81,14 +81,13 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Follower replication sends it only once. A follower, **the agent**, relays it for free. This was proposed for TiKV, but never shipped.',
         points: 'role:relay',
-        panes: { ribbons: 'both' },
+        picture: { show: 'relay', ribbons: 'both' },
       },
     ],
   },
   {
     story: 'fr-async-fetch',
     load: LIGHT_LOAD,
-    panes: { hides: HIDE_ALL_PANES, ribbons: 'messages' },
     stops: [
       {
         id: 'table',
@@ -96,8 +95,8 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The leader keeps **a table** of each store’s zone. From it, the leader chooses one agent in each other zone.',
         points: 'relay:card',
+        picture: { show: 'relay', ribbons: 'zones' },
         button: 'Send a write',
-        panes: { ribbons: 'zones' },
       },
       {
         id: 'broadcast',
@@ -105,6 +104,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Each write becomes a log entry. **One message** carries the entry, and lists which entries each other store in the agent’s zone needs.',
         points: 'relay:card',
+        picture: { show: 'relay', ribbons: 'messages' },
         button: 'Relay it',
       },
       {
@@ -139,7 +139,6 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'fr-agent-crash',
     load: { ...LIGHT_LOAD, endAtUs: 0 },
-    panes: { hides: HIDE_ALL_PANES, ribbons: 'own' },
     stops: [
       {
         id: 'five',
@@ -147,6 +146,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'This cluster has five stores and no learners, so a write needs three of them. Store 4 depends on its agent, **store 3**.',
         points: 'relay:3',
+        picture: { show: 'relay', ribbons: 'own' },
         button: 'Kill the agent',
       },
       {
@@ -175,7 +175,6 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
   },
   {
     rule: 'R-RELAY-OWN-ACK',
-    panes: { hides: HIDE_ALL_PANES, showsLog: true, conceals: ['terms'] },
     stops: [
       {
         id: 'logs',
@@ -183,6 +182,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A write needs three of these five logs. But the leader cannot reach two followers, and **store 3** cannot relay to store 4.',
         points: 'log:3',
+        picture: { show: 'log', conceals: ['terms'] },
         button: 'Write a new value',
       },
       {
@@ -207,13 +207,12 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           '**An acknowledged write is lost.** With the rule, each store acknowledges only for itself, so the client does not get an OK, and retries.',
         points: 'run:receipt',
-        pairOf: 'R-RELAY-OWN-ACK',
+        picture: { show: 'rule', rule: 'R-RELAY-OWN-ACK', conceals: ['terms'] },
       },
     ],
   },
   {
     story: 'fr-vs-leader',
-    panes: { hides: HIDE_ALL_PANES },
     stops: [
       {
         id: 'saving',
@@ -221,6 +220,7 @@ export const FOLLOWER_REPLICATION_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The same workload runs with and without agents. Sending two cross-AZ copies instead of four nearly halves **the traffic cost**.',
         points: 'relay:bill',
+        picture: { show: 'relay' },
       },
       {
         id: 'price',

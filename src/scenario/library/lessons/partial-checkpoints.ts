@@ -1,7 +1,7 @@
 import { DEFAULT_VIEW } from '../../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { defineFeedback } from './answer.ts';
-import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 import type { ExerciseButton } from './switches.ts';
 
 /**
@@ -57,7 +57,6 @@ const STALENESS_FEEDBACK = defineFeedback(
 export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'ckpt-slow-view',
-    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'views',
@@ -65,6 +64,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A streaming database, such as RisingWave, updates query results as data flows in. Each card is one result, a view: **“rich”** selects wealthy accounts.',
         points: 'card:rich',
+        picture: { show: 'views', conceals: ['nodes'] },
       },
       {
         id: 'epochs',
@@ -99,7 +99,6 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'ckpt-query-epoch',
-    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'partial',
@@ -107,7 +106,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         caption:
           'With partial checkpoints, each view commits independently. Here the slow view **“levels”** groups the accounts by balance, and “total” adds up their money.',
         points: 'card:levels',
-        panes: { conceals: ['nodes', 'logs'] },
+        picture: { show: 'views', conceals: ['nodes', 'logs'] },
       },
       {
         id: 'log',
@@ -115,6 +114,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         caption:
           '**“Accounts”** stays fresh. The cost is a change log: it must retain each epoch’s changes until “levels” has read them.',
         points: 'card:accounts',
+        picture: { show: 'views', conceals: ['nodes'] },
         button: 'Query “accounts”',
       },
       {
@@ -144,7 +144,6 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         text: 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance',
       },
     ],
-    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'tempting',
@@ -152,6 +151,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         caption:
           '“Accounts” has **much newer epochs** than the one that query read. Why not use the latest epoch of each view?',
         points: 'logged:accounts',
+        picture: { show: 'views', conceals: ['nodes'] },
         button: 'Join the latest epochs',
       },
       {
@@ -175,7 +175,6 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
       { at: 5_500_000, do: 'kill', process: 'global-compute-2' },
       { at: 5_500_000, do: 'kill', process: 'partial-compute-2' },
     ],
-    panes: { hides: HIDE_ALL_PANES },
     stops: [
       {
         id: 'both',
@@ -183,6 +182,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The same views run twice: with one global checkpoint, and with partial ones. In both, **“levels” and “alike”** share a machine, node 2.',
         points: 'node:2',
+        picture: { show: 'views' },
         button: 'Kill node 2',
       },
       {
@@ -203,7 +203,6 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'ckpt-global-vs-partial',
-    panes: { hides: HIDE_ALL_PANES, conceals: ['nodes'] },
     stops: [
       {
         id: 'shipped',
@@ -211,6 +210,7 @@ export const PARTIAL_CHECKPOINT_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Partial checkpoints remained a proposal: RisingWave shipped one checkpoint per database. How would they help when **the join “alike”** slows down?',
         points: 'card:alike',
+        picture: { show: 'views', conceals: ['nodes'] },
         button: 'Slow the join',
       },
       {

@@ -4,12 +4,11 @@ import {
   TIMESTAMP_BUTTONS,
   EXERCISE_SETUP,
 } from './rawkv-turn.ts';
-import { triggerAtSeconds, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 
 export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
   {
     rule: 'R-RMT-LEADER',
-    panes: { hides: HIDE_ALL_PANES, conceals: ['max-ts'] },
     stops: [
       {
         id: 'stores',
@@ -17,6 +16,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'TiKV keeps keys on servers called **stores**. Their clocks timestamp raw (non-transactional) writes, so change data capture (CDC) can replicate them in order.',
         points: 'clocks:stores',
+        picture: { show: 'clocks', conceals: ['max-ts'] },
         button: 'Disconnect store 2',
       },
       {
@@ -56,13 +56,12 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           '**The read returns v1**: the newer write is lost. So the design has a rule: a new leader’s clock jumps forward.',
         points: 'clocks:read',
-        pairOf: 'R-RMT-LEADER',
+        picture: { show: 'rule', rule: 'R-RMT-LEADER', conceals: ['max-ts'] },
       },
     ],
   },
   {
     story: 'hlc-split',
-    panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
         id: 'regions',
@@ -70,6 +69,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'How far must it jump? Keys are divided into ranges called Regions, each with its own leader. Key a is in **Region 1**.',
         points: 'region:1',
+        picture: { show: 'clocks', with: ['region-list'] },
         button: 'Write v1',
       },
       {
@@ -86,13 +86,14 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The Raft protocol keeps the followers’ logs identical to the leader’s. The split is **one log entry**, so every store sees v1 first.',
         points: 'entry:split',
-        panes: { showsLog: true, conceals: ['terms'] },
+        picture: { show: 'log', conceals: ['terms'] },
       },
       {
         id: 'inherited',
         on: triggerAtSeconds(3.69),
         caption: 'Key a is now in the new Region 3, which **inherits the max ts** of Region 1.',
         points: 'clocks:max-ts',
+        picture: { show: 'clocks', with: ['region-list'] },
         button: 'Transfer leader',
       },
       {
@@ -115,7 +116,6 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
     off: 'R-RMT-MERGE',
     sets: EXERCISE_SETUP,
     adds: EXERCISE_SETUP_COMMANDS,
-    panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
         id: 'two-regions',
@@ -123,6 +123,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Store 1, Region 1’s leader, has timestamped v1. Store 2, whose clock is behind, is the leader of the adjacent **Region 2**.',
         points: 'region:2',
+        picture: { show: 'clocks', with: ['region-list'] },
         button: 'Merge the Regions',
       },
       {
@@ -131,7 +132,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A merge starts with **one entry** in Region 1’s log. No write can follow it, so the Region’s max ts is final.',
         points: 'entry:prepare-merge',
-        panes: { showsLog: true, conceals: ['terms'] },
+        picture: { show: 'log', conceals: ['terms'] },
       },
       {
         id: 'merged',
@@ -139,6 +140,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'They are **one Region** now, with its leader on store 2. It should inherit the max ts, but we have disabled that rule.',
         points: 'region:2',
+        picture: { show: 'clocks', with: ['region-list'] },
         button: 'Write v2',
       },
       {
@@ -154,7 +156,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Without the rule, **the read returns v1**. With it, a merged Region keeps the larger max ts of the two.',
         points: 'clocks:read',
-        pairOf: 'R-RMT-MERGE',
+        picture: { show: 'rule', rule: 'R-RMT-MERGE' },
         button: 'Split it again',
       },
       {
@@ -163,6 +165,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Your turn: only the merge rule is disabled, and disconnecting stops **store 2’s clock**. Can you make a write’s timestamp move backward?',
         points: 'clock:store-2',
+        picture: { show: 'clocks', with: ['region-list'] },
         switches: TIMESTAMP_BUTTONS,
         answers: TIMESTAMP_FEEDBACK,
       },
@@ -170,7 +173,6 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'rawkv-case-3-3-transfer',
-    panes: { hides: HIDE_ALL_PANES, lists: 'regions' },
     stops: [
       {
         id: 'test',
@@ -178,6 +180,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'In released TiKV, a new leader simply fetches new timestamps from PD. The test writes v, then v + 1, while **leaders keep moving**.',
         points: 'list:regions',
+        picture: { show: 'copies', with: ['region-list'] },
       },
       {
         id: 'capture',
@@ -204,7 +207,6 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'ycsb-a',
-    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps'] },
     stops: [
       {
         id: 'tide',
@@ -212,6 +214,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Dots are writes. The water level is the **resolved ts**: no older write can still arrive. Replication trails it, and has reached the checkpoint.',
         points: 'tide:resolved-ts',
+        picture: { show: 'tide', conceals: ['timestamps'] },
       },
       {
         id: 'cost',

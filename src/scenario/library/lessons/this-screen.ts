@@ -1,20 +1,16 @@
 import { US_PER_MS } from '../../../model/time.ts';
-import type { ScenarioDoc } from '../../document/document.ts';
+import type { CaptionSpec, ScenarioDoc } from '../../document/document.ts';
 import { healthyClusterStory } from '../healthy-cluster.ts';
-import type { PaneOptions } from '../staging.ts';
-import { triggerAtSeconds, captionOfStop, type LessonStop } from './step.ts';
+import { triggerAtSeconds } from './step.ts';
 
-const UPSTREAM_PANE_OPTIONS: PaneOptions = { hides: ['sink', 'chart'] };
-const DOWNSTREAM_PANE_OPTIONS: PaneOptions = { hides: ['cluster', 'chart'] };
-
-const stops: readonly LessonStop[] = [
+const beats: readonly CaptionSpec[] = [
   {
     id: 'zones',
     on: triggerAtSeconds(2.7),
     caption:
       'TiKV is a key-value database. **Each row** is an availability zone (AZ) that contains one TiKV server, called a store.',
     points: 'stage:zones',
-    panes: UPSTREAM_PANE_OPTIONS,
+    picture: { show: 'stage', with: ['cluster', 'regions'], scale: 1 },
   },
   {
     id: 'region',
@@ -22,7 +18,6 @@ const stops: readonly LessonStop[] = [
     caption:
       'Keys are divided into ranges. Each column is one range, called **a Region**. Every store here has a replica of it.',
     points: 'region:4',
-    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'raft',
@@ -30,7 +25,6 @@ const stops: readonly LessonStop[] = [
     caption:
       'One replica, **the leader**, accepts writes. The arrows are Raft messages: a write commits once two replicas have it.',
     points: 'peer:4@1',
-    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'hlc',
@@ -38,7 +32,6 @@ const stops: readonly LessonStop[] = [
     caption:
       '**Its store** timestamps writes with a hybrid logical clock (HLC). The ↑ shows that a message has just moved it ahead.',
     points: 'store:1',
-    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'cached',
@@ -46,7 +39,6 @@ const stops: readonly LessonStop[] = [
     caption:
       'HLCs were the original design. TiKV shipped the TSO cache instead: each store caches timestamps from **PD**.',
     points: 'process:pd-1',
-    panes: UPSTREAM_PANE_OPTIONS,
   },
   {
     id: 'watermark',
@@ -54,7 +46,7 @@ const stops: readonly LessonStop[] = [
     caption:
       'Each Region’s **resolved ts** is a watermark: no new write can appear below it. Each dot is a write, and sinks as it ages.',
     points: 'tide:resolved-ts',
-    panes: DOWNSTREAM_PANE_OPTIONS,
+    picture: { show: 'tide', with: ['regions', 'sink'] },
   },
   {
     id: 'captures',
@@ -63,13 +55,13 @@ const stops: readonly LessonStop[] = [
       '**A capture** replicates key ranges to a downstream cluster. Every write below the checkpoint has arrived there.',
     points: 'process:capture-b',
     button: 'Split Region 4',
-    panes: DOWNSTREAM_PANE_OPTIONS,
   },
   {
     id: 'split',
     on: triggerAtSeconds(4.5),
     caption: '**The chart** shows the cost: a test write that was sent during the split had to retry.',
     points: 'stage:chart',
+    picture: { show: 'stage', with: ['cluster', 'regions', 'sink', 'chart'], scale: 1 },
     button: 'Kill capture B',
   },
   {
@@ -78,7 +70,7 @@ const stops: readonly LessonStop[] = [
     caption:
       'Writes are as fast as before, but capture B’s ranges are not being replicated, so **the downstream cluster** falls behind.',
     points: 'changefeed:cf-1',
-    panes: { hides: ['cluster'] },
+    picture: { show: 'tide', with: ['regions', 'sink', 'chart'] },
   },
   {
     id: 'yours',
@@ -86,6 +78,7 @@ const stops: readonly LessonStop[] = [
     caption:
       '**Capture A** has taken over, and no writes were lost. Capture B has been restarted. Now it’s your turn.',
     points: 'process:capture-a',
+    picture: { show: 'stage', with: ['cluster', 'regions', 'sink', 'chart'], scale: 1 },
     button: 'Try it yourself',
   },
 ];
@@ -100,8 +93,8 @@ const run: ScenarioDoc = {
     { at: 4_600 * US_PER_MS, do: 'kill', process: 'capture-b' },
     { at: 8_400 * US_PER_MS, do: 'restart', process: 'capture-b' },
   ],
-  beats: stops.map(captionOfStop),
+  beats,
 };
 
 /** The lesson that "Explain this screen" opens. It plays on the cluster of the first built-in scenario. */
-export const SCREEN_TOUR_LESSON = { run, stops };
+export const SCREEN_TOUR_LESSON = { run, stops: beats };

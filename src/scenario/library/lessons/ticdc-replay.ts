@@ -1,6 +1,6 @@
 import { atSeconds as us } from '../scripted-story.ts';
 import { MOVE_SPAN_TO_CAPTURE_A } from '../queue-parts.ts';
-import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 
 /** The last lesson about TiCDC. It plays its scenario's commands earlier and with a smaller bank, so that it is quick to open. */
 export const TICDC_REPLAY_STEP: LearningPathStep = {
@@ -19,7 +19,6 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
       { at: us(4.4), do: 'kill', process: 'capture-a' },
     ],
   },
-  panes: { hides: HIDE_ALL_PANES, conceals: ['repeats'] },
   stops: [
     {
       id: 'tiles',
@@ -27,6 +26,7 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
       caption:
         'This changefeed replicates a bank’s database to MySQL. **Each tile** is a transaction committed there, containing one or more complete transfers.',
       points: 'sink:tapes',
+      picture: { show: 'sink', conceals: ['repeats'] },
     },
     {
       id: 'balances',
@@ -50,8 +50,8 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
       caption:
         'Capture B resumes at the checkpoint, and replays transfers that had already arrived. Old balances overwrite newer ones, so **the sum is wrong**.',
       points: 'sink:sum',
+      picture: { show: 'sink' },
       button: 'Finish the replay',
-      panes: { conceals: [] },
     },
     {
       id: 'healed',
@@ -59,7 +59,6 @@ export const TICDC_REPLAY_STEP: LearningPathStep = {
       caption:
         'The replay has caught up, and the sum is **2,000** again. TiCDC delivers every change at least once, but not exactly once.',
       points: 'sink:sum',
-      panes: { conceals: [] },
     },
   ],
 };

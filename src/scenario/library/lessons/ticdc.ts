@@ -1,5 +1,5 @@
 import { US_PER_MS } from '../../../model/time.ts';
-import { triggerAtSeconds, HIDE_ALL_PANES, HIDE_ALL_BUT_REGIONS, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 import { killRestartButton } from './switches.ts';
 import { CAPTURE_FEEDBACK } from './ticdc-turn.ts';
 
@@ -7,7 +7,6 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'resolved-ts',
     adds: [{ at: 3_250 * US_PER_MS, do: 'splitRegion', region: 3 }],
-    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps'] },
     stops: [
       {
         id: 'regions',
@@ -15,6 +14,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'TiCDC streams a database’s changes to other systems. Each column is a range of keys, a **Region**. Dots are its writes, newest on top.',
         points: 'stage:regions',
+        picture: { show: 'tide', conceals: ['timestamps'] },
       },
       {
         id: 'resolved-ts',
@@ -29,8 +29,8 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A TiCDC process, the capture, only forwards writes below that level. Everything below the **checkpoint** has reached the destination, called the downstream.',
         points: 'tide:checkpoint',
+        picture: { show: 'tide', with: ['regions', 'sink'], conceals: ['timestamps'] },
         button: 'Split Region 3',
-        panes: { hides: ['cluster', 'chart'] },
       },
       {
         id: 'unsubscribed',
@@ -38,7 +38,6 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The capture subscribes to each Region. A split **ends that subscription** with the error EpochNotMatch, which means that the Region has changed.',
         points: 'subscription:ended',
-        panes: { hides: ['cluster', 'chart'] },
       },
       {
         id: 'scan',
@@ -47,7 +46,6 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
           'The capture subscribes to both halves. One is still waiting for **its incremental scan**, which fetches the writes missed in between.',
         points: 'subscription:scanning',
         button: 'Stall Region 2',
-        panes: { hides: ['cluster', 'chart'] },
       },
       {
         id: 'stuck',
@@ -55,12 +53,12 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Region 2’s server, store 2, stops applying its writes, so **its resolved ts** stalls. The others advance, but the checkpoint must wait.',
         points: 'tide:2',
+        picture: { show: 'tide', conceals: ['timestamps'] },
       },
     ],
   },
   {
     story: 'three-streams',
-    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps', 'sum'] },
     stops: [
       {
         id: 'transfer',
@@ -68,6 +66,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Why wait? A bank transfer changes **two rows, IDs 0 and 8**. They are in different Regions, and reach the capture separately.',
         points: 'sorter:transfer',
+        picture: { show: 'sorter', conceals: ['timestamps', 'sum'] },
       },
       {
         id: 'sorter',
@@ -96,7 +95,6 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'three-streams',
     off: 'R-SORT-GATE',
-    panes: { hides: HIDE_ALL_BUT_REGIONS, conceals: ['timestamps', 'sum'] },
     stops: [
       {
         id: 'no-gate',
@@ -104,6 +102,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Again, two transfers are above **the watermark**. What if the sorter does not wait for it, and Region 2 is delayed again?',
         points: 'sorter:watermark',
+        picture: { show: 'sorter', conceals: ['timestamps', 'sum'] },
         button: 'Ignore the watermark',
       },
       {
@@ -119,14 +118,13 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A transfer never changes the total of 1000. But the downstream adds up to **994**: a state that never existed.',
         points: 'sorter:sum',
-        panes: { conceals: ['timestamps'] },
+        picture: { show: 'sorter', conceals: ['timestamps'] },
       },
     ],
   },
   {
     story: 'many-changefeeds',
     load: { threads: 1, thinkUs: 600 * US_PER_MS },
-    panes: { hides: HIDE_ALL_PANES, conceals: ['repeats', 'captures'] },
     stops: [
       {
         id: 'sinks',
@@ -134,6 +132,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A sink writes changes to the downstream. TiCDC has **three kinds**: messages for Kafka, files for S3, and SQL transactions for MySQL.',
         points: 'sink:names',
+        picture: { show: 'sink', conceals: ['repeats', 'captures'] },
       },
       {
         id: 'changefeeds',
@@ -154,7 +153,6 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'capture-joins',
-    panes: { hides: HIDE_ALL_PANES, conceals: ['throughput'] },
     stops: [
       {
         id: 'owner',
@@ -162,6 +160,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Six tables are replicated downstream. One capture is elected **the owner**, and assigns tables to captures. So far, it is the only one.',
         points: 'process:capture-a',
+        picture: { show: 'spans', conceals: ['throughput'] },
         button: 'Add capture B',
       },
       {

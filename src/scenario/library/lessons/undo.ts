@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { defineFeedback } from './answer.ts';
-import { triggerAtSeconds, HIDE_ALL_PANES, type LearningPathStep } from './step.ts';
+import { triggerAtSeconds, type LearningPathStep } from './step.ts';
 import type { ExerciseButton } from './switches.ts';
 
 /** The delay from the disaster to the undo: long enough to see the damage before it is repaired. */
@@ -48,7 +48,6 @@ const LOSS_FEEDBACK = defineFeedback(
 export const UNDO_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'dr-nothing',
-    panes: { hides: HIDE_ALL_PANES, conceals: ['upstream'] },
     stops: [
       {
         id: 'standby',
@@ -56,6 +55,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'A bank replicates its database (upstream) to a standby (downstream). Money only moves between these ten accounts, so **the sum** must stay 1000.',
         points: 'accounts:sum',
+        picture: { show: 'accounts', conceals: ['upstream'] },
       },
       {
         id: 'captures',
@@ -84,7 +84,6 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
   },
   {
     story: 'dr-syncpoint',
-    panes: { hides: HIDE_ALL_PANES },
     stops: [
       {
         id: 'threads',
@@ -92,7 +91,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Each pair of boxes is an upstream transfer. Its rows may land in **different commits downstream**, so even a healthy standby is briefly inconsistent.',
         points: 'histories:commits',
-        panes: { conceals: ['timestamps'] },
+        picture: { show: 'histories', conceals: ['timestamps'] },
       },
       {
         id: 'due',
@@ -101,7 +100,6 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
           'The solution is a periodic syncpoint. Changes after **this line** wait until all earlier ones have been replicated.',
         points: 'histories:due',
         button: 'Write the syncpoint',
-        panes: { conceals: ['timestamps'] },
       },
       {
         id: 'pair',
@@ -109,6 +107,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'At the line, both databases have the same data. Each has its own timestamp oracle (TSO), so the TSO map pairs **their timestamps**.',
         points: 'histories:syncpoint',
+        picture: { show: 'histories' },
         button: 'Isolate capture B',
       },
       {
@@ -123,7 +122,6 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
   {
     story: 'dr-syncpoint',
     adds: [{ at: 7_000_000, do: 'recover', way: 'undo', mode: 'reverse' }],
-    panes: { hides: HIDE_ALL_PANES, conceals: ['timestamps'] },
     stops: [
       {
         id: 'disaster',
@@ -131,6 +129,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The upstream is lost, and the sum is **967**. Undo will roll the downstream back to the syncpoint, using only its own history.',
         points: 'histories:now',
+        picture: { show: 'histories', conceals: ['timestamps'] },
         button: 'Read the changes',
       },
       {
@@ -175,7 +174,6 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
   },
   {
     rule: 'R-SYNCPOINT-KEEP',
-    panes: { hides: HIDE_ALL_PANES, lists: 'captures' },
     stops: [
       {
         id: 'owner',
@@ -183,6 +181,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'One capture, **the owner**, records the syncpoints. It has released later changes, but its saved progress is still at this syncpoint.',
         points: 'process:capture-b',
+        picture: { show: 'histories', with: ['capture-list'] },
         button: 'Kill the owner',
       },
       {
@@ -206,14 +205,12 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Both downstreams now total 1036. Undo returns to the solid line: to 1000 if the syncpoint was kept, to **1036** if overwritten.',
         points: 'histories:safe',
-        pairOf: 'R-SYNCPOINT-KEEP',
-        panes: { conceals: ['timestamps'] },
+        picture: { show: 'rule', rule: 'R-SYNCPOINT-KEEP', conceals: ['timestamps'] },
       },
     ],
   },
   {
     story: 'dr-undo',
-    panes: { hides: ['cluster', 'regions', 'sink'], conceals: ['timestamps'] },
     stops: [
       {
         id: 'risk',
@@ -221,6 +218,7 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Undo would lose everything since the last syncpoint. **The chart** shows how many seconds that is: the recovery point objective, or RPO.',
         points: 'stage:chart',
+        picture: { show: 'histories', with: ['chart'], conceals: ['timestamps'] },
       },
       {
         id: 'redo',
@@ -235,9 +233,9 @@ export const UNDO_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Your turn: choose when the upstream is lost. Undo follows, and the downtime is the RTO. Does a later disaster always lose more **transfers**?',
         points: 'histories:at-risk',
+        picture: { show: 'histories', with: ['chart'], conceals: ['timestamps', 'recovery-tool'] },
         switches: [3.8, 4.7, 5.3].map(disasterAt),
         answers: LOSS_FEEDBACK,
-        panes: { conceals: ['timestamps', 'recovery-tool'] },
       },
     ],
   },

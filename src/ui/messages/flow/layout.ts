@@ -43,13 +43,14 @@ export function layoutFlow(
   diagram: FlowDiagram,
   room: Size,
   colourOf: (family: MessageFamily) => string,
+  pitchMaxPx = LANE_PITCH_PX.most,
 ): FlowDiagramLayout {
   const { placed, width } = placeColumns(diagram, room.w);
   const laneGapCount = Math.max(1, diagram.lanes.length - 1);
   const pitch = clamp(
     (room.h - HEADER_HEIGHT_PX - 2 * MARGIN_PX) / laneGapCount,
     LANE_PITCH_PX.least,
-    LANE_PITCH_PX.most,
+    pitchMaxPx,
   );
   const yOf = (lane: number) => HEADER_HEIGHT_PX + MARGIN_PX + lane * pitch;
   const height = yOf(laneGapCount) + MARGIN_PX;

@@ -169,6 +169,7 @@ export const messagesEn = {
     label: 'Sequence diagram',
     shows: 'Which messages are shown',
     count: (drawn: number, sent: string) => `${drawn} of ${sent} messages`,
+    noAction: 'No action has been taken yet, so there are no messages to show.',
     none: 'This action has no sequence diagram.',
     copy: 'Copy as Mermaid',
     copied: 'Copied as Mermaid',

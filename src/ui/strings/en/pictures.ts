@@ -13,6 +13,7 @@ export const pictures = {
     unused: 'unused',
     leader: 'leader',
     jumped: 'jumped ahead',
+    flushed: ['TSO cache flushed', 'flushed'],
     behind: (age: string) => `, ${age} behind`,
     key: (key: string) => `Key ${key}`,
     stampedLater: 'later write, larger ts',

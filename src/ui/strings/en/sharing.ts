@@ -13,7 +13,7 @@ export const sharing = {
   intro: (release: string) =>
     `A link replays the run exactly in this release, ${release}. Other releases show a warning that the run may differ.`,
   asLesson: 'As a lesson',
-  asLessonWords: 'The link, the HTML file and the embed pause at each caption.',
+  asLessonWords: 'The link, file, embed, script and video stop at each caption, and show its picture.',
   needsCaptions: 'First add captions in the Script tool.',
   preview: 'Preview',
   lessonLinkWords: 'This run as a lesson, from its first caption.',
@@ -46,7 +46,9 @@ export const sharing = {
   picture: 'Images',
   pictureWords: 'A snapshot of each pane.',
   save: (pane: string, format: string) => `Save ${pane} as ${format}`,
+  lessonDemoWords: 'A script that steps through the lesson and records a video.',
   film: 'Video',
+  lessonFilmWords: 'Renders the whole lesson as WebM, with time to read each caption.',
   filmWords: 'Renders the scenario frame by frame as WebM, at the current speed and including slow motion.',
   from: 'from',
   to: 'to',

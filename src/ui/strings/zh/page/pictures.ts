@@ -11,6 +11,7 @@ export const pictures: Strings['pictures'] = {
     unused: '未使用',
     leader: 'leader',
     jumped: '已前移',
+    flushed: ['TSO 缓存已清空', '已清空'],
     behind: (age) => `，落后 ${age}`,
     key: (key) => `键 ${key}`,
     stampedLater: '后写入，时间戳更大',

@@ -1,17 +1,19 @@
 import { CircleCheck, Hourglass } from 'lucide-react';
 import { useMemo } from 'react';
-import type { PaneOptions } from '../../../scenario/library/staging.ts';
-import { useSignalRuleScreenReady } from '../../breaking/use-break-result.ts';
-import { formatWrite } from '../../causes/log-entries.tsx';
-import { VoteDots } from '../../causes/vote-dots.tsx';
-import { useIsSpoilerHidden } from '../../pictures/use-is-spoiler-hidden.ts';
-import { useUi } from '../../state/context.ts';
-import { lessonStopForDrawing, timedLessonStopsOf } from '../../state/lesson.ts';
-import type { Lesson } from '../../state/lesson.ts';
-import { useSpareEngine } from '../../state/use-spare-engine.ts';
-import { briefDuration } from '../../strings/format.ts';
-import { say } from '../../strings/index.ts';
-import type { KeyWrite } from '../../subjects/replicas.ts';
+import type { CaptionPicture } from '../../model/picture.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { panesOfPicture } from '../../scenario/pictures/catalog.ts';
+import { useSignalRuleScreenReady } from '../breaking/use-break-result.ts';
+import { formatWrite } from '../causes/log-entries.tsx';
+import { VoteDots } from '../causes/vote-dots.tsx';
+import { useIsSpoilerHidden } from '../pictures/use-is-spoiler-hidden.ts';
+import { useUi } from '../state/context.ts';
+import { withHeadlessEndTime } from '../state/continuation.ts';
+import { useSpareEngine } from '../state/use-spare-engine.ts';
+import { briefDuration } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import type { KeyWrite } from '../subjects/replicas.ts';
 import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
 import { positionStyle } from './position-style.ts';
 import { buildRaftBasicsScene } from './scene.ts';
@@ -23,12 +25,20 @@ import './write-scene.css';
 /** Formats a duration with a no-break space, so that a narrow card does not wrap between the number and its unit. */
 const durationLabel = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
-/** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
-export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
-  const input = useSceneInput(lesson);
+interface Props {
+  readonly run: ScenarioDoc;
+  readonly picture: CaptionPicture;
+  /** The rule that this picture or the next one disables, and the time of that picture's caption. */
+  readonly withoutRule: { readonly rule: string; readonly at: SimTime } | null;
+}
+
+/** The picture of one Raft group: the client's writes, each store's role, disk and log, and the tally towards a majority. */
+export function RaftBasicsSceneView(props: Props) {
+  const input = useSceneInput(props);
   if (input === null) return null;
   const words = say.course.scene;
-  const { showsElection = false, showsTimers = false } = lesson.panes;
+  const showsElection = props.picture.show === 'election';
+  const showsTimers = panesOfPicture(props.picture).includes('timers');
   const scene = buildRaftBasicsScene(input, showsElection);
   const { now, stores, puts, exchange, staleRead } = scene;
   const newestPut = puts.at(-1);
@@ -47,7 +57,14 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
         <Request key={slot} put={put} slot={slot} now={now} isNewest={put === newestPut} />
       ))}
       {stores.map((store, row) => (
-        <Store key={store.id} scene={scene} store={store} row={row} panes={lesson.panes} />
+        <Store
+          key={store.id}
+          scene={scene}
+          store={store}
+          row={row}
+          showsElection={showsElection}
+          showsTimers={showsTimers}
+        />
       ))}
       {exchange !== null && <MessageArrows exchange={exchange} rows={stores.map(({ id }) => id)} />}
       {lastCommittedIndex >= 0 && (
@@ -95,11 +112,17 @@ interface StoreProps {
   readonly scene: RaftBasicsScene;
   readonly store: SceneStore;
   readonly row: number;
-  readonly panes: PaneOptions;
+  readonly showsElection: boolean;
+  readonly showsTimers: boolean;
 }
 
-function Store({ scene: { puts, exchange, count, staleRead }, store, row, panes }: StoreProps) {
-  const { showsElection, showsTimers } = panes;
+function Store({
+  scene: { puts, exchange, count, staleRead },
+  store,
+  row,
+  showsElection,
+  showsTimers,
+}: StoreProps) {
   const words = say.course.scene;
   const { id, role, term, isStalled, timer } = store;
   const [hidesTerm, hidesTimer] = [useIsSpoilerHidden('terms'), useIsSpoilerHidden('timers')];
@@ -192,13 +215,13 @@ function Loss({ put, found }: { put: KeyWrite; found: KeyWrite }) {
 }
 
 /**
- * Returns the state that the Basics picture draws: the open run at the time shown or, when the lesson pauses to turn a rule off, the end of
+ * Returns the state that the picture draws: the open run at the time shown or, if the picture names a rule, the end of
  * the run without that rule. Null until that state is ready.
  */
-function useSceneInput(lesson: Lesson): RaftBasicsSceneInput | null {
+function useSceneInput(props: Props): RaftBasicsSceneInput | null {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
-  const brokenRunInput = useBrokenEnd(lesson);
-  if (lessonStopForDrawing(lesson)?.without !== undefined) return brokenRunInput;
+  const brokenRunInput = useBrokenEnd(props);
+  if (props.picture.rule !== undefined) return brokenRunInput;
   // The trace records arrive a little after the frame, so use their time. At the frame's time, an answered write could seem to be waiting.
   return frame && log && { frame, records: log.records, commands, now: log.wantedAt };
 }
@@ -207,13 +230,11 @@ function useSceneInput(lesson: Lesson): RaftBasicsSceneInput | null {
  * Returns the end of the lesson's run with its rule off, or null until ready. A spare engine computes it while the user reads the lesson's
  * earlier parts.
  */
-function useBrokenEnd(lesson: Lesson): RaftBasicsSceneInput | null {
-  const { run } = lesson;
-  const { without: rule, at = 0 } =
-    timedLessonStopsOf(lesson).find(({ without }) => without !== undefined) ?? {};
+function useBrokenEnd({ run, withoutRule }: Props): RaftBasicsSceneInput | null {
+  const { rule, at = 0 } = withoutRule ?? {};
   const wanted = useMemo(() => (rule === undefined ? null : { run, rule, at }), [run, rule, at]);
   const moment = useSpareEngine(wanted, (engine, end) =>
-    runToEndWithoutRule(engine, end.run, end.rule, end.at),
+    runToEndWithoutRule(engine, withHeadlessEndTime(end.run, end.at), end.rule, end.at),
   );
   useSignalRuleScreenReady(rule ?? '', moment !== null);
   return moment;

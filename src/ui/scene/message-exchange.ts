@@ -1,10 +1,10 @@
-import type { Frame, PeerRow } from '../../../model/frame.ts';
-import type { StoreId } from '../../../model/ids.ts';
-import type { SimTime } from '../../../model/time.ts';
-import type { VoterAnswer, QuorumRoundRow } from '../../../model/waits.ts';
-import { clamp } from '../../base/geometry.ts';
-import { storeIdOf } from '../../base/server-name.ts';
-import type { KeyWrite } from '../../subjects/replicas.ts';
+import type { Frame, PeerRow } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { VoterAnswer, QuorumRoundRow } from '../../model/waits.ts';
+import { clamp } from '../base/geometry.ts';
+import { storeIdOf } from '../base/server-name.ts';
+import type { KeyWrite } from '../subjects/replicas.ts';
 import type { WriteProgress } from './writes.ts';
 
 export interface Message {

@@ -1,9 +1,9 @@
 import { X } from 'lucide-react';
-import type { StoreId } from '../../../model/ids.ts';
-import type { VoterRefusalReason } from '../../../model/waits.ts';
-import { formatWrite } from '../../causes/log-entries.tsx';
-import { formatTimeLeft } from '../../causes/timer.ts';
-import { say } from '../../strings/index.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { VoterRefusalReason } from '../../model/waits.ts';
+import { formatWrite } from '../causes/log-entries.tsx';
+import { formatTimeLeft } from '../causes/timer.ts';
+import { say } from '../strings/index.ts';
 import { positionStyle } from './position-style.ts';
 import type { ElectionTimer } from './scene.ts';
 import type { MessageExchange } from './message-exchange.ts';

@@ -1,9 +1,9 @@
-import type { StoreId } from '../../../model/ids.ts';
-import type { SimTime } from '../../../model/time.ts';
-import type { TraceRecord } from '../../../model/trace.ts';
-import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import { replicaLogsAt } from '../../subjects/replicas.ts';
-import type { ReplicaLogEntry, KeyWrite } from '../../subjects/replicas.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { replicaLogsAt } from '../subjects/replicas.ts';
+import type { ReplicaLogEntry, KeyWrite } from '../subjects/replicas.ts';
 
 /** How long a follower's late copy of a write stays highlighted. The message itself takes only half a millisecond. */
 const FRESH_ENTRY_US = 300_000;

@@ -1,10 +1,10 @@
-import type { SimTime } from '../../../model/time.ts';
-import type { ScenarioDoc } from '../../../scenario/document/document.ts';
-import { withRuleSwitched } from '../../../scenario/rules/index.ts';
-import type { SpareEngine } from '../../../worker/protocol.ts';
-import { advanceTo } from '../../state/spare-runs.ts';
-import { traceKindsFor } from '../../subjects/trace-kinds.ts';
-import { fetchRecordsForDiagram, type StoryDiagramSubject } from '../../subjects/subject.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { withRuleSwitched } from '../../scenario/rules/index.ts';
+import type { SpareEngine } from '../../worker/protocol.ts';
+import { advanceTo } from '../state/spare-runs.ts';
+import { traceKindsFor } from '../subjects/trace-kinds.ts';
+import { fetchRecordsForDiagram, type StoryDiagramSubject } from '../subjects/subject.ts';
 import type { RaftBasicsSceneInput } from './scene.ts';
 
 const LOG_SUBJECT: StoryDiagramSubject = { is: 'log', region: 1, line: null };

@@ -1,11 +1,11 @@
-import type { Frame, StoreRow } from '../../../model/frame.ts';
-import type { StoreId } from '../../../model/ids.ts';
-import type { SimTime } from '../../../model/time.ts';
-import type { TraceRecord } from '../../../model/trace.ts';
-import type { TimerRow } from '../../../model/waits.ts';
-import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import type { VoteDot } from '../../causes/vote-dots.tsx';
-import type { KeyWrite } from '../../subjects/replicas.ts';
+import type { Frame, StoreRow } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { TimerRow } from '../../model/waits.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { VoteDot } from '../causes/vote-dots.tsx';
+import type { KeyWrite } from '../subjects/replicas.ts';
 import { messageExchangeAt, type MessageExchange } from './message-exchange.ts';
 import { writeProgressAt, type WriteProgress } from './writes.ts';
 

@@ -1,0 +1,105 @@
+import { useMemo, useRef } from 'react';
+import type { MessageFlow } from '../../../model/flow.ts';
+import type { MessageFamily } from '../../../model/frame.ts';
+import type { SimTime } from '../../../model/time.ts';
+import { rect } from '../../base/geometry.ts';
+import { refTo } from '../../base/refs.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
+import { LaneDiagram } from '../../lanes/lane-diagram.tsx';
+import { rectStyle } from '../../stage/stage-button.tsx';
+import { useUiFields } from '../../state/context.ts';
+import { coloursFor, useSize } from '../../widgets/canvas-layer.tsx';
+import { messageFamilyColour } from '../families.tsx';
+import { messageStrings } from '../labels.ts';
+import type { DescribedAction } from './action.ts';
+import { buildFlowDiagram } from './columns.ts';
+import './flow.css';
+import { layoutFlow, type FlowDiagramLayout } from './layout.ts';
+import { LABEL_FONT } from './place.ts';
+import { useFlow } from './use-flow.ts';
+import { ROW_GAP_PX, wrapFlow } from './wrap.ts';
+
+/** The largest distance between lanes before scaling. It is larger than in the tool, so that the picture fills a screen's height. */
+const LANE_PITCH_MAX_PX = 76;
+
+/** The messages of the last action as a caption's picture: enlarged, without controls, and up to the playhead only. */
+export function FlowPicture() {
+  const state = useFlow();
+  return (
+    <>
+      {state.isBehind && <span hidden data-screen-loading="" />}
+      {state.is === 'drawn' && <Diagram action={state.action} flow={state.flow} />}
+      {state.is === 'none' && <p className="picture-note">{messageStrings().flow.noAction}</p>}
+      {state.is === 'too-little' && <p className="picture-note">{messageStrings().flow.none}</p>}
+    </>
+  );
+}
+
+function Diagram({ action, flow }: { action: DescribedAction; flow: MessageFlow }) {
+  const pane = useRef<HTMLDivElement>(null);
+  const size = useSize(pane);
+  const { theme, shownAt } = useUiFields('theme', 'shownAt');
+  const { scale, layouts } = useMemo(() => {
+    const wrapped = wrapFlow(buildFlowDiagram(action, flow), size);
+    const { length } = wrapped.rows;
+    const room = {
+      w: size.w / wrapped.scale,
+      h: (size.h / wrapped.scale + ROW_GAP_PX) / length - ROW_GAP_PX,
+    };
+    const colourOf = (family: MessageFamily) => messageFamilyColour(family, coloursFor(theme));
+    return {
+      scale: wrapped.scale,
+      layouts: wrapped.rows.map((row) => layoutFlow(row, room, colourOf, LANE_PITCH_MAX_PX)),
+    };
+  }, [action, flow, size, theme]);
+  return (
+    <section
+      ref={pane}
+      className="flow-picture"
+      style={{ gap: Math.floor(ROW_GAP_PX * scale) }}
+      aria-label={messageStrings().flow.label}
+      onScroll={({ currentTarget }) =>
+        currentTarget.style.setProperty('--scrolled', `${currentTarget.scrollLeft}px`)
+      }
+    >
+      {layouts.map((layout, row) => (
+        <Row key={row} layout={layout} scale={scale} at={shownAt} lanes={flow.lanes} />
+      ))}
+    </section>
+  );
+}
+
+interface RowProps {
+  readonly layout: FlowDiagramLayout;
+  readonly scale: number;
+  readonly at: SimTime;
+  readonly lanes: MessageFlow['lanes'];
+}
+
+function Row({ layout, scale, at, lanes }: RowProps) {
+  const [width, height] = [Math.floor(layout.w * scale), Math.floor(layout.h * scale)];
+  return (
+    <div className="lanes flow" style={{ width, height }}>
+      <svg
+        width={width}
+        height={height}
+        viewBox={`0 0 ${layout.w} ${layout.h}`}
+        aria-hidden="true"
+        fontSize={LABEL_FONT.px}
+        fontWeight={LABEL_FONT.weight}
+      >
+        <LaneDiagram drawing={layout.drawing} edge={layout.edgeAt(at)} />
+      </svg>
+      {layout.drawing.lanes.map(({ name, box }, i) => (
+        <span
+          key={name}
+          className="flow-lane-name"
+          data-parts={lanes[i]?.processes.map(refTo.process).join(' ')}
+          style={rectStyle(
+            rect(8, scale * (box.y + box.h / 2 - 10), scale * (LANE_NAMES_WIDTH_PX - 16), scale * 20),
+          )}
+        />
+      ))}
+    </div>
+  );
+}
