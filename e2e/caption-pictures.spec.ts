@@ -13,7 +13,7 @@ const words = say.author;
 const STORY = 'h1-transfer-without-flush';
 
 const menu = (within: Locator, name: string) => within.getByRole('combobox', { name });
-const shownPicture = (page: Page) => page.locator('[data-picture]');
+const shownPicture = (page: Page) => page.locator('[data-caption-picture]');
 
 async function openShare(page: Page): Promise<Locator> {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -68,7 +68,7 @@ test('captions take the pictures that their author looks at, and Share makes a l
   for (const [index, [picture, part]] of stops.entries()) {
     if (index > 0) await goButton(page).click();
     await expectStop(page, index + 1);
-    await expect(shownPicture(page)).toHaveAttribute('data-picture', picture);
+    await expect(shownPicture(page)).toHaveAttribute('data-caption-picture', picture);
     await expect(page.locator('[data-pointed]').first()).toHaveAttribute('data-parts', part);
   }
   await expect(page.locator('[data-parts="clocks:read"]')).toHaveText(['get a → v2', 'get a → v1']);
@@ -104,12 +104,14 @@ const DRAWN: Readonly<Record<string, Partial<Record<PictureId, string>>>> = {
 
 test('the driver can choose each picture @full', async ({ page }) => {
   const tried = Object.values(DRAWN).flatMap((pictures) => Object.keys(pictures));
-  expect(PICTURE_IDS.filter((id) => !tried.includes(id))).toEqual(['rule', 'stores']);
+  expect(PICTURE_IDS.filter((id) => !tried.includes(id))).toEqual(['tracks', 'rule', 'stores']);
   const demo = await demoOn(page, STORY);
   await demo.show({ picture: { show: 'rule', rule: 'R-FLUSH-LEADER' } });
   expect(await page.locator('.breaking-side .drawing').count()).toBe(2);
   await demo.show({ picture: { show: 'rule', rule: 'R-SORT' } });
   expect(await page.locator('.picture-note').count()).toBe(1);
+  await demo.show({ picture: { show: 'tracks', from: 3_000_000, to: 4_000_000 } });
+  expect(await page.locator('.tracks-picture [data-parts="region:1"]').count()).toBe(1);
   await expect(demo.show({ picture: 'sorter' })).rejects.toThrow('picture: this run has no "sorter"');
   await demo.select('region:2');
   await expect(shownPicture(page)).toHaveCount(0);

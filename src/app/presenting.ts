@@ -20,6 +20,7 @@ import type { Controller } from '../ui/state/controller.ts';
 import { screenHidesRun } from '../ui/state/screen.ts';
 import { goToLessonStop } from '../ui/state/lesson-moves.ts';
 import { createAuthoredLesson, isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';
+import { choosePicture } from '../ui/state/picture-in-view.ts';
 import { displayChoicesForLink } from '../ui/state/viewpoint.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
@@ -51,7 +52,7 @@ export async function applyShowOptions(
     showView(controller, pane);
     if (toolOfView(pane) === null) store.setState({ chosenPicture: null });
   }
-  if (wanted.picture !== undefined) store.setState({ chosenPicture: picture.value });
+  if (wanted.picture !== undefined) choosePicture(controller, picture.value);
   if (caption !== undefined) store.setState({ ownCaption: caption && convertCaptionMarkup(caption) });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();

@@ -7,6 +7,7 @@ export const PICTURE_IDS = [
   'cluster',
   'tide',
   'clocks',
+  'tracks',
   'messages',
   'rule',
   'log',
@@ -78,6 +79,12 @@ export interface CaptionPicture {
   readonly key?: string;
   /** The changefeed that is shown. Default: the one that the caption points at, or else the first. */
   readonly changefeed?: string;
+  /** The start of the Timeline's range. */
+  readonly from?: SimTime;
+  /** The end of the Timeline's range. It may be later than the caption. */
+  readonly to?: SimTime;
+  /** The tracks of the Timeline to draw, such as `region:3`, `store:1`, `capture:capture-a`, `changefeed:cf-1` or `writes`. Default: as many as fit. */
+  readonly tracks?: readonly string[];
   /** The safety rule to compare the run with and without. With `writes` or `election`, the end of the run without that rule is shown. */
   readonly rule?: string;
   /**

@@ -26,6 +26,8 @@ export interface TracksLayoutOptions {
   readonly words: TrackWords;
   /** The tracks to highlight, besides the culprits of the query's lag. */
   readonly highlighted?: readonly TrackId[];
+  /** If given, only these tracks and the highlighted ones are drawn, and they may grow higher than usual. */
+  readonly only?: readonly TrackId[] | undefined;
   /** What the map of the Regions is colored by; by default their lag, but their writes if there is only the map. */
   readonly mapMeasure?: MapMeasure | null;
   /** A line below the legend, such as where the picture comes from. */
@@ -75,7 +77,7 @@ export function layoutTracks(tracks: Tracks, options: TracksLayoutOptions): Trac
   const range = { from, to: Math.max(to, from + 1) };
   const width = Math.max(1, options.width);
   const highlighted = new Set([...(options.highlighted ?? []), ...(tracks.culprits?.tracks ?? [])]);
-  const allGroups = groupsOf(tracks, range, options, highlighted);
+  const allGroups = withOnly(groupsOf(tracks, range, options, highlighted), options.only, highlighted);
   const plot = plotOf(allGroups, width, measure);
   const sheet: Sheet = { tracks, range, width, plot, words, measure, legend: new Map() };
 
@@ -126,6 +128,21 @@ function groupsOf(
     map,
     ...serverGroups(tracks, range, words),
   ].filter(({ rows }) => rows.length > 0);
+}
+
+function withOnly(
+  groups: RowGroup[],
+  only: TracksLayoutOptions['only'],
+  highlighted: ReadonlySet<TrackId>,
+): RowGroup[] {
+  if (only === undefined) return groups;
+  const chosen = (row: Row) =>
+    only.includes(row.id) || highlighted.has(row.id)
+      ? { ...row, height: { ...row.height, most: 3 * row.height.most } }
+      : [];
+  return groups
+    .map((group) => ({ ...group, rows: group.rows.flatMap(chosen) }))
+    .filter(({ rows }) => rows.length > 0);
 }
 
 function plotOf(groups: readonly RowGroup[], width: number, measure: Sheet['measure']): Sheet['plot'] {

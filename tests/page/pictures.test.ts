@@ -82,6 +82,18 @@ test('a lesson draws each caption’s picture in any order, and the full page ha
   expect(drawn(tab.state)).toBe('plain without ');
 });
 
+test('a lesson computes the whole range of its Timeline, and stays at its caption', async () => {
+  const tab = await openTab(
+    await lessonLink('a-store-dies', {}, { picture: { show: 'tracks', from: 0, to: 2_000_000 } }),
+  );
+  await goToLessonStop(tab.controller, 1);
+  expect(tab.state).toMatchObject({
+    cursor: 100_000,
+    newest: 2_000_000,
+    lesson: { isOpen: true, index: 1, move: null },
+  });
+});
+
 test.each([
   ['#/healthy-cluster?t=1s', { show: 'stage' }],
   ['#/healthy-cluster?t=1s&log=2', { show: 'stage', region: 2 }],
@@ -123,9 +135,13 @@ test('the clocks of a caption still have a write that the newest trace records h
 
 test('a script can choose each picture that a run has, and is told of the others', async () => {
   const tab = await openTab('#/hlc-split?t=1s');
-  const available = ['stage', 'cluster', 'clocks', 'messages', 'rule', 'log', 'relay', 'alerts'];
+  const available = ['stage', 'cluster', 'clocks', 'tracks', 'messages', 'rule', 'log', 'relay', 'alerts'];
   for (const show of PICTURE_IDS) {
-    const picture = { show, ...(show === 'rule' && { rule: 'R-RMT-SPLIT' }) };
+    const picture = {
+      show,
+      ...(show === 'tracks' && { from: 0, to: 1_000 }),
+      ...(show === 'rule' && { rule: 'R-RMT-SPLIT' }),
+    };
     const error = `picture: this run has no "${show}"; it has ${available.join(', ')}`;
     const result = await applyShowOptions(tab, { picture });
     expect(result.ok ? pictureOnScreen(tab.state) : result.error).toEqual(

@@ -15,14 +15,23 @@ import { expectedError, pathText } from './path-text.ts';
 import {
   consoleKeySchema,
   decimalSchema,
+  durationSchema,
   enumSchema,
   formatIssue,
   listSchema,
   nameSchema,
   numericIdSchema,
+  patternSchema,
   strictObjectSchema,
   textSchema,
 } from './schema-parts.ts';
+
+const TRACKS_MAX = 64;
+const trackSchema = patternSchema(
+  'a track such as region:3 or writes',
+  /^[a-z-]+(:[\w@./-]+)?$/,
+  LIMITS.nameChars,
+);
 
 export const pictureSchema = strictObjectSchema({
   show: enumSchema(PICTURE_IDS),
@@ -31,6 +40,9 @@ export const pictureSchema = strictObjectSchema({
   region: v.exactOptional(numericIdSchema),
   key: v.exactOptional(consoleKeySchema),
   changefeed: v.exactOptional(nameSchema),
+  from: v.exactOptional(durationSchema()),
+  to: v.exactOptional(durationSchema()),
+  tracks: v.exactOptional(listSchema(trackSchema, TRACKS_MAX, 1)),
   rule: v.exactOptional(textSchema(LIMITS.nameChars)),
   ribbons: v.exactOptional(enumSchema(RIBBON_STYLES)),
   scale: v.exactOptional(decimalSchema(1, 2)),
@@ -44,8 +56,8 @@ export function pictureFieldsProblem(
   picture: CaptionPicture,
   path: readonly (string | number)[],
 ): string | null {
-  const { show, rule } = picture;
-  const { fields, panes } = PICTURES[show];
+  const { show, rule, from = 0, to = Infinity } = picture;
+  const { fields, required = [], panes } = PICTURES[show];
   const allowed: readonly string[] = ['show', 'with', 'conceals', ...fields];
   const stray = Object.keys(picture).find((field) => !allowed.includes(field));
   if (stray !== undefined)
@@ -57,8 +69,10 @@ export function pictureFieldsProblem(
       panes.length === 0 ? `nothing for the picture "${show}"` : `any of ${panes.join(', ')}`,
       strayPane,
     );
-  if (rule === undefined)
-    return show === 'rule' ? `${pathText([...path, 'rule'])}: required, but missing` : null;
+  const missing = required.find((field) => picture[field] === undefined);
+  if (missing !== undefined) return `${pathText([...path, missing])}: required, but missing`;
+  if (to <= from) return expectedError([...path, 'to'], 'a time after from', to);
+  if (rule === undefined) return null;
   const ruleIds = RULES_GUARDED_BY_CHECKS.map(({ id }) => id);
   return ruleIds.includes(rule)
     ? null

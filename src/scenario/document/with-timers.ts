@@ -41,6 +41,7 @@ export function withTimers(scenario: ScenarioDoc, timers: TimerPreset): Scenario
     beats: scenario.beats.map((beat) => ({
       ...beat,
       on: withScaled(beat.on, ['at'], timers),
+      ...(beat.picture && { picture: withScaled(beat.picture, ['from', 'to'], timers) }),
       ...(beat.slowMotion && { slowMotion: withScaled(beat.slowMotion, ['from', 'to'], timers) }),
     })),
     untilUs: scaled(scenario.untilUs, timers),

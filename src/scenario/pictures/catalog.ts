@@ -7,6 +7,7 @@ import { hasReadWorkloads, nonReadWorkloadsOf } from '../workloads/traits.ts';
 interface PictureRow {
   /** The fields that apply to the picture, besides `show`, `with` and `conceals`. */
   readonly fields: readonly (keyof CaptionPicture)[];
+  readonly required?: readonly (keyof CaptionPicture)[];
   /** What can be drawn around the picture. */
   readonly panes: readonly PicturePane[];
   /** What is drawn around the picture unless `with` says otherwise. */
@@ -67,8 +68,9 @@ export const PICTURES: Readonly<Record<PictureId, PictureRow>> = {
     fits: hasChangefeed,
   }),
   clocks: subjectRow({ fields: ['key'], details: ['max-ts', 'pd'] }),
+  tracks: row({ fields: ['from', 'to', 'tracks', 'changefeed'], required: ['from', 'to'] }),
   messages: row({ fits: (scenario) => !isImportedScenario(scenario) }),
-  rule: row({ fields: ['rule'], details: ['timestamps', 'max-ts', 'pd', 'terms'] }),
+  rule: row({ fields: ['rule'], required: ['rule'], details: ['timestamps', 'max-ts', 'pd', 'terms'] }),
   log: subjectRow({ fields: ['region'], panes: AROUND_DIAGRAM, details: ['terms'] }),
   sorter: row({
     fields: ['changefeed'],
@@ -121,7 +123,7 @@ export function withPane(picture: CaptionPicture, pane: PicturePane, isDrawn: bo
 
 /** True for a picture that replaces the whole cluster diagram, rather than being laid out by it. */
 export function isStandalonePicture({ show }: CaptionPicture): boolean {
-  return ['messages', 'rule', 'writes', 'election'].includes(show);
+  return ['tracks', 'messages', 'rule', 'writes', 'election'].includes(show);
 }
 
 /** True for the scene of one Raft group's writes, with or without its elections. */

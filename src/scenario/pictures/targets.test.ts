@@ -5,6 +5,7 @@ import type { CaptionSpec } from '../document/document.ts';
 import { omitDefaults } from '../document/omit-defaults.ts';
 import { parseScenario } from '../document/parse.ts';
 import { parsePicture } from '../document/schema-picture.ts';
+import { withTimers } from '../document/with-timers.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { SCREEN_TOUR_LESSON } from '../library/lessons/this-screen.ts';
 import { learningStepAt, scenarioOfLesson } from '../library/path-runs.ts';
@@ -56,6 +57,14 @@ test.each<[Pick<CaptionSpec, 'picture' | 'points'>, string | null]>([
   expect(pictureProblemOf(caption, shown, RUN)).toBe(problem);
 });
 
+test('the range of a Timeline is scaled with the script’s times', () => {
+  const beats = captions({ picture: { show: 'tracks', from: 1_000_000, to: 2_000_000 } });
+  expect(withTimers({ ...RUN, beats }, 'real').beats[0]?.picture).toMatchObject({
+    from: 10_000_000,
+    to: 20_000_000,
+  });
+});
+
 test('a pane that is added and removed again leaves the picture as it was', () => {
   expect(withPane(withPane({ show: 'tide' }, 'chart', true), 'chart', false)).toEqual({ show: 'tide' });
 });
@@ -82,6 +91,7 @@ test('a link keeps the pictures and the slow motion of its captions', async () =
   const pictures: CaptionPicture[] = [
     { show: 'clocks', key: 'a', with: [], conceals: ['pd'] },
     { show: 'rule', rule: 'R-FLUSH-LEADER' },
+    { show: 'tracks', from: 5, to: 9, tracks: ['writes', 'region:2'] },
     { show: 'stage', region: 2, changefeed: 'cf-1', scale: 1.25 },
   ];
   const beats = captions(...pictures.map((picture) => ({ picture, slowMotion: { from: 1, to: 2 } })));
@@ -98,6 +108,8 @@ test.each<[unknown, string]>([
     { show: 'messages', with: ['chart'] },
     'beats[0].picture.with: expected nothing for the picture "messages"',
   ],
+  [{ show: 'tracks', from: '2s' }, 'beats[0].picture.to: required, but missing'],
+  [{ show: 'tracks', from: '2s', to: '1s' }, 'beats[0].picture.to: expected a time after from'],
   ['clocks', 'beats[0].picture: expected an object'],
 ])('a document with the picture %j is refused', (picture, error) => {
   const beats = [{ id: 'a', caption: 'Look.', on: { at: 0 }, picture }];

@@ -19,22 +19,24 @@ const PLACES: readonly Place[] = [
   { refs: /^(stage:(chart|lag)$|chart:)/, panes: ['chart'] },
   { refs: /^(stage:tide$|tide:)/, pictures: ['tide', 'stage'] },
   { refs: /^stage:regions$/, panes: ['regions'] },
-  { refs: /^region:/, panes: ['region-list', 'regions'] },
+  { refs: /^region:/, pictures: ['tracks'], panes: ['region-list', 'regions'] },
   { refs: /^list:regions$/, panes: ['region-list'] },
   {
     refs: /^(store:|process:store-)/,
-    pictures: ['clocks', 'log', 'relay', 'writes', 'election', 'messages', 'rule', 'stores'],
+    pictures: ['clocks', 'log', 'relay', 'writes', 'election', 'messages', 'tracks', 'rule', 'stores'],
     panes: ['cluster'],
   },
   { refs: /^process:(pd|client)-/, pictures: ['messages'], panes: ['cluster'] },
   { refs: /^(stage:zones$|az:|link:|message:|peer:)/, panes: ['cluster'] },
   {
     refs: /^(capture:|process:capture-)/,
-    pictures: ['spans', 'sink', 'gate', 'accounts', 'messages'],
+    pictures: ['spans', 'sink', 'gate', 'accounts', 'messages', 'tracks'],
     panes: ['capture-list', 'sink'],
   },
   { refs: /^table:/, pictures: ['spans'], panes: ['sink'] },
-  { refs: /^(process|changefeed|subscription):/, panes: ['sink'] },
+  { refs: /^changefeed:/, pictures: ['tracks'], panes: ['sink'] },
+  { refs: /^track:/, pictures: ['tracks'] },
+  { refs: /^(process|subscription):/, panes: ['sink'] },
   { refs: /^txn:/, pictures: ['stage'] },
   { refs: /^entry:/, pictures: ['log', 'stage', 'cluster', 'rule'] },
   { refs: /^log:/, pictures: ['log', 'rule'] },
@@ -45,7 +47,8 @@ const PLACES: readonly Place[] = [
   { refs: /^spans:/, pictures: ['spans', 'rule'] },
   { refs: /^accounts:/, pictures: ['accounts', 'rule'] },
   { refs: /^(histories|inverse):/, pictures: ['histories', 'rule'] },
-  { refs: /^(view|card|epochs|logged|waits|node|sql):/, pictures: ['views'] },
+  { refs: /^view:/, pictures: ['views', 'tracks'] },
+  { refs: /^(card|epochs|logged|waits|node|sql):/, pictures: ['views'] },
   { refs: /^(role|relay|ribbons?):/, pictures: ['relay', 'rule'] },
   { refs: /^write:/, pictures: ['writes', 'election'] },
   { refs: /^run:receipt$/, pictures: ['rule'] },
@@ -53,6 +56,11 @@ const PLACES: readonly Place[] = [
 
 function placeOf(points: EntityRef | undefined): Place | undefined {
   return PLACES.find(({ refs }) => refs.test(points ?? ''));
+}
+
+/** True if a picture can be shown without an author's choice of a rule or a range. */
+function canBeBrought(show: PictureId, scenario: ScenarioDoc): boolean {
+  return PICTURES[show].required === undefined && PICTURES[show].fits(scenario);
 }
 
 /** True if a picture draws what a caption points at. A reference of an unknown kind is given the benefit of the doubt. */
@@ -81,7 +89,7 @@ export function pictureShowing(
   const stagePane = panes.find((each) => PICTURES.stage.panes.includes(each));
   if (stagePane !== undefined) return withPane({ show: 'stage' }, stagePane, true);
   const [show] = pictures;
-  return show !== undefined && show !== 'rule' && PICTURES[show].fits(scenario) ? { show } : picture;
+  return show !== undefined && canBeBrought(show, scenario) ? { show } : picture;
 }
 
 /**
@@ -115,7 +123,7 @@ function pictureBesideView(
   const [show] = placeOf(points)?.pictures ?? [];
   if (show === undefined || pictureShows({ show: 'stage' }, points)) return null;
   const isInView = view === 'own' ? storyDiagramIdOf(scenario) === show : view === show;
-  return isInView || show === 'rule' || !PICTURES[show].fits(scenario) ? null : { show };
+  return isInView || !canBeBrought(show, scenario) ? null : { show };
 }
 
 /** Why a caption will not look as its author wrote it. */
@@ -131,7 +139,7 @@ export function pictureProblemOf(
   const { pictures, panes } = placeOf(points) ?? {};
   const isShown =
     shown === null
-      ? panes !== undefined || (pictures?.some((id) => id !== 'rule' && PICTURES[id].fits(scenario)) ?? true)
+      ? panes !== undefined || (pictures?.some((id) => canBeBrought(id, scenario)) ?? true)
       : pictureShows(shown, points) || isRevealedInDiagram(shown, panes);
   return isShown ? null : 'target-not-shown';
 }

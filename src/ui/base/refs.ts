@@ -1,6 +1,7 @@
 import type { InFlightMessageRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { TrackId } from '../../model/tracks.ts';
 import type { LagSampleRef, WriteId } from '../../model/waterfall.ts';
 
 /** Builds the string references that identify entities on the page (`region:3`, `peer:3@2`, `store:2` …). */
@@ -110,4 +111,16 @@ export function existsInFrame(ref: EntityRef, frame: Frame): boolean {
 
 export function isZoneRef(ref: EntityRef): boolean {
   return ref.startsWith(refTo.zone(''));
+}
+
+/** Returns the reference by which a caption points at a track of the Timeline: that of its entity, or else one such as `track:writes`. */
+export function refOfTrack(track: TrackId): EntityRef {
+  return track.includes(':') ? track.replace(/^capture:/, 'process:') : `track:${track}`;
+}
+
+export function trackOfRef(ref: EntityRef): TrackId {
+  return ref
+    .replace(/^process:capture-/, 'capture:capture-')
+    .replace(/^process:store-/, 'store:')
+    .replace(/^track:/, '');
 }

@@ -21,6 +21,7 @@ export function RunView({ aside }: { aside?: ReactNode }) {
 
 function Chosen({ picture }: { picture: CaptionPicture }) {
   const run = useUi(({ history }) => history?.present.document);
+  const selection = useUi((state) => state.selection);
   const at = useUi(({ shownAt }) => (picture.show === 'rule' ? 0 : Math.floor(shownAt)));
   return (
     <div className="chosen-picture">
@@ -29,6 +30,7 @@ function Chosen({ picture }: { picture: CaptionPicture }) {
           <StandalonePicture
             run={run}
             picture={picture}
+            points={selection ?? undefined}
             ahead={picture.rule === undefined ? null : { picture, at }}
           />
         )}

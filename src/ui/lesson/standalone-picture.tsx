@@ -1,4 +1,5 @@
 import { Suspense } from 'react';
+import type { EntityRef } from '../../model/inspection.ts';
 import type { CaptionPicture } from '../../model/picture.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -12,16 +13,19 @@ const FlowPicture = lazyComponent(
   async () => (await import('../messages/flow/flow-picture.tsx')).FlowPicture,
 );
 
+const TimelinePicture = lazyComponent(async () => (await import('./timeline-picture.tsx')).TimelinePicture);
+
 interface Props {
   readonly run: ScenarioDoc;
   /** The picture on screen. Nothing is drawn for one that the cluster diagram lays out. */
   readonly picture: CaptionPicture | null;
+  readonly points?: EntityRef | undefined;
   /** The picture with a `rule` that is on screen or comes next, and its time. Its runs are computed while the user is still reading. */
   readonly ahead: { readonly picture: CaptionPicture; readonly at: SimTime } | null;
 }
 
 /** Draws a picture that replaces the whole cluster diagram. */
-export function StandalonePicture({ run, picture, ahead }: Props) {
+export function StandalonePicture({ run, picture, points, ahead }: Props) {
   const rule = ahead?.picture.rule;
   const sceneEnd =
     ahead !== null && rule !== undefined && isScenePicture(ahead.picture) ? { rule, at: ahead.at } : null;
@@ -37,6 +41,7 @@ export function StandalonePicture({ run, picture, ahead }: Props) {
       )}
       <Suspense fallback={<span hidden data-screen-loading="" />}>
         {picture?.show === 'messages' && <FlowPicture />}
+        {picture?.show === 'tracks' && <TimelinePicture picture={picture} points={points} />}
       </Suspense>
     </>
   );

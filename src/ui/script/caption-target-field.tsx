@@ -1,10 +1,12 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { CaptionPicture } from '../../model/picture.ts';
+import { refOfTrack } from '../base/refs.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Select } from '../widgets/controls.tsx';
 import { captionTargetOf } from './authoring.ts';
 import { targetName, targetsOffered } from './caption-targets.ts';
+import { useTrackIds } from './use-track-ids.ts';
 
 interface Props {
   readonly points: EntityRef | undefined;
@@ -16,7 +18,8 @@ interface Props {
 export function CaptionTargetField({ points, picture, onChange }: Props) {
   const selectedTarget = useUi(({ selection }) => captionTargetOf(selection));
   const offeredTargets = useUi(({ shown, commands }) => targetsOffered(picture, shown, commands));
-  const choices = [...new Set([...offeredTargets, selectedTarget, points])].filter(
+  const trackTargets = useTrackIds(picture).map(refOfTrack);
+  const choices = [...new Set([...offeredTargets, ...trackTargets, selectedTarget, points])].filter(
     (ref) => ref !== undefined,
   );
   return (

@@ -40,7 +40,8 @@ export function targetsOffered(
   frame: Frame | null,
   commands: readonly ScenarioCommand[],
 ): EntityRef[] {
-  if (frame === null) return [];
+  // The Timeline's tracks come from the engine (`useTrackIds`).
+  if (frame === null || picture.show === 'tracks') return [];
   const { show } = picture;
   const stores = frame.stores.filter(({ cluster }) => cluster === 'upstream').slice(0, LISTED_MAX);
   const regions = upstreamRegions(frame.regions).slice(0, LISTED_MAX);

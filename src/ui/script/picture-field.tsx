@@ -10,12 +10,17 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { panesOfPicture, PICTURES, withPane } from '../../scenario/pictures/catalog.ts';
 import { RULES_GUARDED_BY_CHECKS } from '../../scenario/rules/index.ts';
 import { upstreamRegions } from '../base/lookup.ts';
+import { refOfTrack } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { timelinePictureOf } from '../state/picture-in-view.ts';
 import { ruleById, ruleToExplain } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
 import { say, translateRule } from '../strings/index.ts';
 import { diagramSubjectFor } from '../subjects/for-story.ts';
 import { Select } from '../widgets/controls.tsx';
+import { targetName } from './caption-targets.ts';
+import { PictureRangeField } from './picture-range-field.tsx';
+import { useTrackIds } from './use-track-ids.ts';
 
 interface Props {
   readonly run: ScenarioDoc;
@@ -52,6 +57,7 @@ export function PictureField({ run, picture, keptLabel, onChange }: Props) {
 
 /** Returns a picture as it is first shown. Its parameters start from what the page shows. */
 function initialPicture(show: PictureId, state: UiState): CaptionPicture {
+  if (show === 'tracks') return timelinePictureOf(state);
   if (show !== 'rule') return { show };
   const likelyRules = [...(state.scenario?.rules.off ?? []), ruleToExplain(state) ?? ''];
   return { show, rule: likelyRules.find(ruleById) ?? 'R-FLUSH-LEADER' };
@@ -95,6 +101,7 @@ function Parameters({ run, picture, onChange }: PartProps & { run: ScenarioDoc }
     <>
       {menu('rule', picture.rule ?? '', picture.show === 'rule' ? RULE_IDS : ['', ...RULE_IDS], ruleLabel)}
       {menu('key', subject.is === 'clocks' ? (subject.key ?? '') : '', keys)}
+      {picture.show === 'tracks' && <PictureRangeField picture={picture} onChange={onChange} />}
       {isLog && menu('region', subject.region, regions)}
       {!isLog &&
         picture.region !== undefined &&
@@ -112,15 +119,21 @@ function ruleLabel(id: string): string {
   return rule === null ? id : `${id}: ${translateRule(rule)}`;
 }
 
-/** The checkboxes for what is drawn around a picture, and for the details that it conceals. */
+/** The checkboxes for what is drawn around a picture, for the Timeline's tracks, and for the details that it conceals. */
 function Options({ picture, onChange }: PartProps) {
   const { panes, details } = PICTURES[picture.show];
-  if (panes.length + details.length === 0) return null;
+  const tracks = [...new Set([...useTrackIds(picture), ...(picture.tracks ?? [])])];
+  if (panes.length + details.length + tracks.length === 0) return null;
   const words = say.author;
   const conceal = (detail: PictureDetail, isConcealed: boolean) => {
     const { conceals: before = [], ...plain } = picture;
     const conceals = isConcealed ? [...before, detail] : before.filter((each) => each !== detail);
     onChange(conceals.length === 0 ? plain : { ...plain, conceals });
+  };
+  const chooseTrack = (track: string, isChosen: boolean) => {
+    const { tracks: before = [], ...plain } = picture;
+    const chosen = isChosen ? [...before, track] : before.filter((each) => each !== track);
+    onChange(chosen.length === 0 ? plain : { ...plain, tracks: chosen });
   };
   return (
     <details className="self-center text-2xs text-ink-2 open:w-full">
@@ -128,14 +141,21 @@ function Options({ picture, onChange }: PartProps) {
       <Checkboxes
         label={words.alsoShow}
         options={panes}
-        labels={words.panes}
+        labelOf={(pane) => words.panes[pane]}
         checked={panesOfPicture(picture)}
         onChange={(pane, isDrawn) => onChange(withPane(picture, pane, isDrawn))}
       />
       <Checkboxes
+        label={words.onlyTracks}
+        options={tracks}
+        labelOf={(track) => targetName(refOfTrack(track))}
+        checked={picture.tracks ?? []}
+        onChange={chooseTrack}
+      />
+      <Checkboxes
         label={words.conceal}
         options={details}
-        labels={words.details}
+        labelOf={(detail) => words.details[detail]}
         checked={picture.conceals ?? []}
         onChange={conceal}
       />
@@ -146,7 +166,7 @@ function Options({ picture, onChange }: PartProps) {
 function Checkboxes<T extends string>(props: {
   label: string;
   options: readonly T[];
-  labels: Readonly<Record<T, string>>;
+  labelOf: (option: T) => string;
   checked: readonly T[];
   onChange: (option: T, isChecked: boolean) => void;
 }) {
@@ -162,7 +182,7 @@ function Checkboxes<T extends string>(props: {
             checked={props.checked.includes(option)}
             onChange={({ target }) => props.onChange(option, target.checked)}
           />
-          {props.labels[option]}
+          {props.labelOf(option)}
         </label>
       ))}
     </fieldset>

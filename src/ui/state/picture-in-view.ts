@@ -1,6 +1,8 @@
 import type { CaptionPicture } from '../../model/picture.ts';
+import { US_PER_S } from '../../model/time.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { PICTURES } from '../../scenario/pictures/catalog.ts';
+import { computeRangeOfPicture } from './compute-picture.ts';
 import type { Controller } from './controller.ts';
 import { pictureOnScreen } from './picture-on-screen.ts';
 import { brokenRuleOf } from './screen.ts';
@@ -9,10 +11,22 @@ import { chooseStoryViewContents } from './story-view-contents.ts';
 import { showTool } from './tools.ts';
 
 /** Returns the picture that the open tool shows; null if a caption cannot show that tool. */
-export function pictureOfTool({ tool, scenario }: UiState): CaptionPicture | null {
+export function pictureOfTool(state: UiState): CaptionPicture | null {
+  const { tool, scenario } = state;
   return tool === 'messages' && scenario !== null && PICTURES.messages.fits(scenario)
     ? { show: 'messages' }
     : null;
+}
+
+/** Returns the Timeline as a picture, over the range to which it is zoomed, or else over the run so far. */
+export function timelinePictureOf({ zoom, shownNewest, changefeed }: UiState): CaptionPicture {
+  const { from, to } = zoom ?? { from: 0, to: Math.max(US_PER_S, shownNewest) };
+  return {
+    show: 'tracks',
+    from: Math.floor(from),
+    to: Math.ceil(to),
+    ...(changefeed !== null && { changefeed }),
+  };
 }
 
 /** Returns the picture that an author is looking at, which a new caption takes. */
@@ -39,6 +53,8 @@ export function pictureInView(state: UiState): CaptionPicture {
 export function choosePicture(controller: Controller, chosenPicture: CaptionPicture | null): void {
   controller.store.setState({ chosenPicture });
   controller.refresh();
+  const isWanted = () => controller.store.getState().chosenPicture === chosenPicture;
+  void computeRangeOfPicture(controller, chosenPicture, isWanted);
 }
 
 /** Opens Script with a picture above it, ready for a new caption. */

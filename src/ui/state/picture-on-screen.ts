@@ -49,5 +49,5 @@ export function pinnedLogOf(state: PictureState & Pick<UiState, 'pinnedLog'>): R
 
 /** Returns the attributes by which style sheets and scripts recognize a picture and what it conceals. */
 export function pictureAttributes(picture: CaptionPicture | null) {
-  return { 'data-picture': picture?.show, 'data-conceals': picture?.conceals?.join(' ') };
+  return { 'data-caption-picture': picture?.show, 'data-conceals': picture?.conceals?.join(' ') };
 }

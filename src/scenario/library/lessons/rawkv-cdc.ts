@@ -1,3 +1,4 @@
+import { US_PER_MS } from '../../../model/time.ts';
 import {
   EXERCISE_SETUP_COMMANDS,
   TIMESTAMP_FEEDBACK,
@@ -140,7 +141,12 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'They are **one Region** now, with its leader on store 2. It should inherit the max ts, but we have disabled that rule.',
         points: 'region:2',
-        picture: { show: 'clocks', with: ['region-list'] },
+        picture: {
+          show: 'tracks',
+          from: 3_145 * US_PER_MS,
+          to: 3_165 * US_PER_MS,
+          tracks: ['region:1', 'region:2'],
+        },
         button: 'Write v2',
       },
       {
@@ -148,6 +154,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(3.49),
         caption: 'Store 2’s clock has not jumped, so **v2** again gets an earlier timestamp than v1.',
         points: 'version:v2',
+        picture: { show: 'clocks', with: ['region-list'] },
         button: 'Read key a',
       },
       {
@@ -179,8 +186,13 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(1.1),
         caption:
           'In released TiKV, a new leader simply fetches new timestamps from PD. The test writes v, then v + 1, while **leaders keep moving**.',
-        points: 'list:regions',
-        picture: { show: 'copies', with: ['region-list'] },
+        points: 'region:5',
+        picture: {
+          show: 'tracks',
+          from: 600 * US_PER_MS,
+          to: 1_300 * US_PER_MS,
+          tracks: ['region:2', 'region:4', 'region:5', 'region:6'],
+        },
       },
       {
         id: 'capture',
@@ -188,6 +200,7 @@ export const RAWKV_CDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Each square is a key. A process called **a capture** replicates them from this cluster (upstream) to another (downstream). It is still catching up.',
         points: 'copies:capture',
+        picture: { show: 'copies', with: ['region-list'] },
       },
       {
         id: 'passed',

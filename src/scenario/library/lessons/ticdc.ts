@@ -37,7 +37,13 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         on: triggerAtSeconds(3.2553),
         caption:
           'The capture subscribes to each Region. A split **ends that subscription** with the error EpochNotMatch, which means that the Region has changed.',
-        points: 'subscription:ended',
+        points: 'region:3',
+        picture: {
+          show: 'tracks',
+          from: 3_245 * US_PER_MS,
+          to: 3_265 * US_PER_MS,
+          tracks: ['region:3', 'region:4'],
+        },
       },
       {
         id: 'scan',
@@ -45,6 +51,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The capture subscribes to both halves. One is still waiting for **its incremental scan**, which fetches the writes missed in between.',
         points: 'subscription:scanning',
+        picture: { show: 'tide', with: ['regions', 'sink'], conceals: ['timestamps'] },
         button: 'Stall Region 2',
       },
       {
@@ -201,6 +208,12 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'The owner crashed too. Once its lease had expired, **capture C** won the election in etcd, and took over every table.',
         points: 'process:capture-c',
+        picture: {
+          show: 'tracks',
+          from: 7_000 * US_PER_MS,
+          to: 18_500 * US_PER_MS,
+          tracks: ['changefeed:cf-1', 'capture:capture-a', 'capture:capture-b', 'capture:capture-c'],
+        },
       },
       {
         id: 'your-turn',
@@ -208,6 +221,7 @@ export const TICDC_LESSONS: readonly LearningPathStep[] = [
         caption:
           'Your turn: kill and restart the captures. Does **the downstream** catch up, even after all three were down?',
         points: 'spans:target',
+        picture: { show: 'spans', conceals: ['throughput'] },
         answers: CAPTURE_FEEDBACK,
         switches: ['A', 'B', 'C'].map((name) =>
           killRestartButton(`capture ${name}`, `capture-${name.toLowerCase()}`),

@@ -1,13 +1,12 @@
 import { useMemo, useRef } from 'react';
 import type { MessageFlow } from '../../../model/flow.ts';
 import type { MessageFamily } from '../../../model/frame.ts';
-import type { SimTime } from '../../../model/time.ts';
 import { rect } from '../../base/geometry.ts';
 import { refTo } from '../../base/refs.ts';
 import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
 import { LaneDiagram } from '../../lanes/lane-diagram.tsx';
 import { rectStyle } from '../../stage/stage-button.tsx';
-import { useUiFields } from '../../state/context.ts';
+import { useUi } from '../../state/context.ts';
 import { coloursFor, useSize } from '../../widgets/canvas-layer.tsx';
 import { messageFamilyColour } from '../families.tsx';
 import { messageStrings } from '../labels.ts';
@@ -22,7 +21,7 @@ import { ROW_GAP_PX, wrapFlow } from './wrap.ts';
 /** The largest distance between lanes before scaling. It is larger than in the tool, so that the picture fills a screen's height. */
 const LANE_PITCH_MAX_PX = 76;
 
-/** The messages of the last action as a caption's picture: enlarged, without controls, and up to the playhead only. */
+/** The messages of the last action as a caption's picture: enlarged, without controls, and complete even if some follow the playhead. */
 export function FlowPicture() {
   const state = useFlow();
   return (
@@ -38,7 +37,7 @@ export function FlowPicture() {
 function Diagram({ action, flow }: { action: DescribedAction; flow: MessageFlow }) {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
-  const { theme, shownAt } = useUiFields('theme', 'shownAt');
+  const theme = useUi((state) => state.theme);
   const { scale, layouts } = useMemo(() => {
     const wrapped = wrapFlow(buildFlowDiagram(action, flow), size);
     const { length } = wrapped.rows;
@@ -63,7 +62,7 @@ function Diagram({ action, flow }: { action: DescribedAction; flow: MessageFlow 
       }
     >
       {layouts.map((layout, row) => (
-        <Row key={row} layout={layout} scale={scale} at={shownAt} lanes={flow.lanes} />
+        <Row key={row} layout={layout} scale={scale} lanes={flow.lanes} />
       ))}
     </section>
   );
@@ -72,11 +71,10 @@ function Diagram({ action, flow }: { action: DescribedAction; flow: MessageFlow 
 interface RowProps {
   readonly layout: FlowDiagramLayout;
   readonly scale: number;
-  readonly at: SimTime;
   readonly lanes: MessageFlow['lanes'];
 }
 
-function Row({ layout, scale, at, lanes }: RowProps) {
+function Row({ layout, scale, lanes }: RowProps) {
   const [width, height] = [Math.floor(layout.w * scale), Math.floor(layout.h * scale)];
   return (
     <div className="lanes flow" style={{ width, height }}>
@@ -88,7 +86,7 @@ function Row({ layout, scale, at, lanes }: RowProps) {
         fontSize={LABEL_FONT.px}
         fontWeight={LABEL_FONT.weight}
       >
-        <LaneDiagram drawing={layout.drawing} edge={layout.edgeAt(at)} />
+        <LaneDiagram drawing={layout.drawing} edge={Infinity} />
       </svg>
       {layout.drawing.lanes.map(({ name, box }, i) => (
         <span
