@@ -91,7 +91,7 @@ export const importSentences = {
   'run.recovers': (ids: Ids) =>
     `${regionList(ids)} will recover in the simulation: the pasted output does not say why a leader is missing, a replica lags or a change hangs.`,
   'run.reduced': (all: number, kept: number, alone: number, each: number) =>
-    `${plural(all, 'Region')} become ${formatInteger(kept)}. Up to ${each} neighbours are combined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept separate because they are at risk or hot: ${plural(alone, 'Region')}.`}`,
+    `${plural(all, 'Region')} become ${formatInteger(kept)}. Up to ${each} neighbors are combined, and stores keep their shares of leaders, replicas and load. PD does not merge them, and balances them only for a plan.${alone === 0 ? '' : ` Kept separate because they are at risk or hot: ${plural(alone, 'Region')}.`}`,
   'run.keys-replaced': 'Keys are replaced by numbers. Their order and the table boundaries are preserved.',
   'run.even-load': 'The pasted output has no flow statistics, so load is spread evenly over the Regions.',
   'run.assumed': (isPdKnown: boolean) =>

@@ -29,7 +29,7 @@ export const claimsZh: ClaimStrings = {
     rawLag: {
       claim: '下游只落后几秒（RPO）。',
       figure: ({ lagS, productionS }) =>
-        `同步延迟中位数为 ${lagS} s，使用生产环境定时器时为 ${productionS} s。`,
+        `同步延迟中位数为 ${lagS} s，采用生产环境的超时则为 ${productionS} s。`,
       simplified: 'TiKV-CDC 的一个 changefeed 只有一个 span。它的告警规则未被计算。',
     },
     latency: {

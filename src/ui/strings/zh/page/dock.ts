@@ -39,12 +39,12 @@ export const dock: Strings['dock'] = {
 export const timers: Strings['timers'] = {
   title: '超时',
   names: { watchable: '缩短', real: '生产环境' },
-  buttons: { watchable: '缩短的超时', real: '生产环境定时器' },
+  buttons: { watchable: '缩短的超时', real: '生产环境的超时' },
   changes: (changes) => `另改 ${changes} 项`,
   label: (name) => `超时：${name}`,
   about: '超时的取值',
   hints: {
-    watchable: '使用缩短的超时时，选举、租约和心跳约为生产环境的十倍快。请勿引用这些时长。',
+    watchable: '超时缩短后，选举、租约和心跳约为生产环境的十倍快。请勿引用这些时长。',
     real: '用 TiKV、PD 和 TiCDC 的默认超时重新运行。',
   },
   race: '这个场景演示一次竞态，换用这些超时设置后可能不会出现。',

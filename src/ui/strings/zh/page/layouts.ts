@@ -147,7 +147,7 @@ export const layouts: Strings['layouts'] = {
   },
   key: '每条曲线是 70 s 内最慢的 Region 的写入耗时；斜线表示有 Region 无法写入。点击单元格可以观看它的运行。',
   modelled: (failures, seeds, hasOwnTimers) =>
-    `生产环境定时器${hasOwnTimers ? '（注明的除外）' : ''} · ${failures} 种故障，各 ${seeds} 个种子 · 来自模型，并非实测`,
+    `生产环境的超时${hasOwnTimers ? '（注明的除外）' : ''} · ${failures} 种故障，各 ${seeds} 个种子 · 来自模型，并非实测`,
   leftOut:
     '事务使用 TiDB 的默认设置：悲观锁、async commit 和一阶段提交。未计入：人工所需的时间、负载均衡器、数据量和服务器的负载。',
 };

@@ -68,7 +68,7 @@ export const checks: Strings['checks'] = {
   violated: (count) => `失败 ${count} 次`,
   alerts: '真实的 Prometheus 会发出的告警',
   rule: (expr, seconds) => `${expr} 持续 ${seconds} 秒`,
-  alertTimes: '告警规则来自 TiCDC，按真实时间设定。使用缩短的超时时，运行中的 6 秒按 1 分钟计。',
+  alertTimes: '告警规则来自 TiCDC，按真实时间设定。超时缩短后，运行中的 6 秒按 1 分钟计。',
   faults: '生效中的故障',
   heal: '解除',
 };

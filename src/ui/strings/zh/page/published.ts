@@ -55,7 +55,7 @@ const ROWS: Readonly<Record<PublishedId, PublishedRowText>> = {
 export const published: Strings['published'] = {
   title: '公开数据与模拟结果',
   intro:
-    '真实集群的公开结果，以及同样的实验在这里的结果：生产环境定时器，三个种子。没有为了吻合而调整任何常数。',
+    '真实集群的公开结果，以及同样的实验在这里的结果：生产环境的超时，三个种子。没有为了吻合而调整任何常数。',
   real: '公开数据',
   here: '这里',
   cell: (id, field, original) => ROWS[id][field] ?? original,

@@ -22,9 +22,9 @@ export const workloadsZh: TranslationsFor<WorkloadSentences> = {
 };
 
 const MIXES: Readonly<Record<YcsbMix, string>> = {
-  a: '50 % 读，50 % 更新，zipfian',
-  b: '95 % 读，5 % 更新，zipfian',
-  c: '100 % 读，zipfian',
-  d: '95 % 读，5 % 插入，latest',
-  f: '50 % 读，50 % 读-改-写，zipfian',
+  a: '50% 读，50% 更新，zipfian',
+  b: '95% 读，5% 更新，zipfian',
+  c: '100% 读，zipfian',
+  d: '95% 读，5% 插入，latest',
+  f: '50% 读，50% 读-改-写，zipfian',
 };
