@@ -121,7 +121,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   return {
     ref: `peer:${region}@${store}`,
     title: ['inspect.peer', region, store],
-    subtitle: row === undefined ? peerRow.role : `${peerRow.role}, ${row.startWords} … ${row.endWords}`,
+    subtitle: row === undefined ? peerRow.role : `${peerRow.role}, [${row.startWords}, ${row.endWords})`,
     // A dead store's `facts` are placeholders (a follower without a leader), so they are not marked as its last known state.
     facts: [
       ...(process.health === 'down' ? facts : asKnownTo(process, facts)),

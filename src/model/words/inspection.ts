@@ -270,7 +270,7 @@ export const inspectionWords = {
   'inspect.column': (name: string) => `column ${name}`,
   'inspect.default': (cell: string) => `${cell} (default value, not stored in the row)`,
   'inspect.region': (start: string, end: string, leader: number) =>
-    `${start} … ${end}, ${leader === 0 ? 'no leader' : `leader on store ${leader}`}`,
+    `[${start}, ${end}), ${leader === 0 ? 'no leader' : `leader on store ${leader}`}`,
   'inspect.peer': (region: number, store: number) => `Region ${region} on store ${store}`,
   'inspect.peer-on': (peer: number, store: number) => `peer ${peer} on store ${store}`,
   'inspect.role': (role: string, member: string) => `${role}, ${member}`,

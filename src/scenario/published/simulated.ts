@@ -7,5 +7,6 @@ export const roundToTenth = (value: number): number => Math.round(10 * value) / 
 /** Formats the range of a row's metric over its seeds: `11.2–17.9 s`. */
 export function simulatedRangeText(id: PublishedId): string {
   const extremes = new Set([Math.min(...SIMULATED[id]), Math.max(...SIMULATED[id])].map(roundToTenth));
-  return `${[...extremes].join('–')} ${METRIC_UNITS[PUBLISHED_MEASUREMENTS[id].figure]}`;
+  const unit = METRIC_UNITS[PUBLISHED_MEASUREMENTS[id].figure];
+  return `${[...extremes].join('–')}${unit === '%' || unit === '×' ? '' : ' '}${unit}`;
 }

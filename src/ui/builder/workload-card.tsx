@@ -57,7 +57,7 @@ export function WorkloadCard() {
             name={strings.reads}
             steps={PERCENT_STEPS}
             value={reads}
-            words={(value) => `${value} %`}
+            words={(value) => `${value}%`}
             edit={(value) => ({ do: 'reads', value })}
           />
         )}

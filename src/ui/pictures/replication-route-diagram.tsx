@@ -101,7 +101,7 @@ export function ReplicationRouteDiagram({
   const paid = copies.filter(({ isPaid }) => isPaid);
   const savedFraction = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
   const costSuffix =
-    savedFraction > 0.02 ? ` ${words.aMonth} · −${Math.round(savedFraction * 100)} %` : ` ${words.aMonth}`;
+    savedFraction > 0.02 ? ` ${words.aMonth} · −${Math.round(savedFraction * 100)}%` : ` ${words.aMonth}`;
   const billW = hasBill
     ? boldTextWidth(`$${usd(usdPerMonth ?? 0)}`, 2.2 * em) + boldTextWidth(costSuffix, em)
     : 0;

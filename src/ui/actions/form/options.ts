@@ -102,7 +102,7 @@ function choiceWords(choice: string): string {
 function regionsOf({ regions }: Frame): DropdownOption[] {
   return regions
     .filter(isUpstream)
-    .map(({ id, startWords, endWords }) => [id, `Region ${id} (${startWords} … ${endWords})`]);
+    .map(({ id, startWords, endWords }) => [id, `Region ${id} [${startWords}, ${endWords})`]);
 }
 
 function isUpstream({ cluster }: Pick<ProcessRow, 'cluster'>): boolean {

@@ -36,8 +36,7 @@ export const tradeOff = {
   chooseTitle: 'Choose a setting',
   unavailable: 'This run has no setting to vary.',
   by: 'by',
-  hint: (seed: number) =>
-    `Each dot is a full run with seed ${seed}. The circled one is shown in the cluster diagram. Drag the slider, or click a dot.`,
+  hint: (seed: number) => `Each dot is a full run with seed ${seed}. Click one to see its cluster.`,
   flat: flatCurveWords,
   onLine: (figure: string, line: string) => (line === '' ? figure : `${figure} (${line})`),
   showFigure: 'Show it',

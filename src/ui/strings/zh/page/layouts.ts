@@ -133,7 +133,7 @@ export const layouts: Strings['layouts'] = {
       capture: ' capture 宕机',
     },
     only: (titles, failure) => `只有${titles.join('和')}能在${failure}后自行恢复。`,
-    pays: (own, other) => `每次写入都为此付出代价：${own}，而不是 ${other}。`,
+    pays: (own, other) => `写入耗时从 ${other} 增加到 ${own}。`,
     copies: (own, other) => `这需要 ${own} 份副本，而不是 ${other} 份。`,
     free: '写入并不因此变慢。',
     differ: (slow, slowTitle, fast, fastTitle) =>

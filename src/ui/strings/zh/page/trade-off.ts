@@ -20,7 +20,7 @@ export const tradeOff: Strings['tradeOff'] = {
   chooseTitle: '选择参数',
   unavailable: '这次运行没有可调整的参数。',
   by: '·',
-  hint: (seed) => `每个点是一次完整运行（种子 ${seed}），当前显示的是带圈的点。拖动滑块，或点击任意一点。`,
+  hint: (seed) => `每个点是一次完整运行（种子 ${seed}）。点击一个点，查看对应的集群。`,
   flat: {
     unmeasured: '这些运行没有测到这两项指标。',
     identical: '这些运行完全相同：该参数在这里没有被用到。',

@@ -274,7 +274,7 @@ export const inspectionZh: typeof inspectionWords = {
   'inspect.column': (name) => `列 ${name}`,
   'inspect.default': (cell) => `${cell}（默认值：字节中没有这一列）`,
   'inspect.region': (start, end, leader) =>
-    `${start} … ${end}，${leader === 0 ? '没有 leader' : `leader 在 store ${leader}`}`,
+    `[${start}, ${end})，${leader === 0 ? '没有 leader' : `leader 在 store ${leader}`}`,
   'inspect.peer': (region, store) => `store ${store} 上的 Region ${region}`,
   'inspect.peer-on': (peer, store) => `store ${store} 上的 peer ${peer}`,
   'inspect.role': (role, member) => `${role}，${member}`,

@@ -4,7 +4,7 @@ import type { WorkloadSentences, YcsbMix } from '../../../../model/words/workloa
 /** Chinese descriptions of the workloads. */
 export const workloadsZh: TranslationsFor<WorkloadSentences> = {
   'workload.bank': (threads, accounts, transfers, sums) =>
-    `${threads} 个线程，${accounts} 个账户：${transfers} % 转账，${sums} % 求总和`,
+    `${threads} 个线程，${accounts} 个账户：${transfers}% 转账，${sums}% 求总和`,
   'workload.counter': (threads, keys, readBack) =>
     `${threads} 个线程 × ${keys} 个 key：put v，put v+1${readBack === 1 ? '，再读回' : ''}`,
   'workload.journal': (threads, rows) => `${threads} 个线程在每张表的 ${rows} 行中插入、更新和删除`,
@@ -12,7 +12,7 @@ export const workloadsZh: TranslationsFor<WorkloadSentences> = {
     `${threads} 个线程在 ${tables} 的 ${rows} 行中插入、更新和删除`,
   'workload.ranges': (threads, ranges) => `${threads} 个线程按权重读写 ${ranges} 个 key 范围`,
   'workload.mixed': (threads, keys, puts, deletes, gets) =>
-    `${threads} 个线程，${keys} 个 key：${puts} % put，${deletes} % delete，${gets} % get`,
+    `${threads} 个线程，${keys} 个 key：${puts}% put，${deletes}% delete，${gets}% get`,
   'workload.append': (threads, lists) => `${threads} 个线程在事务中读取和追加 ${lists} 个列表`,
   'workload.reads': (threads, keys, accounts) =>
     `${threads} 个线程每次读取 ${accounts} 个账户中的 ${keys} 个`,
