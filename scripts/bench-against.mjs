@@ -1,9 +1,8 @@
-import { execFileSync, fork, spawnSync } from 'node:child_process';
-import { mkdirSync, rmSync } from 'node:fs';
+import { fork } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { median } from 'd3-array';
-import { build } from 'vite';
+import { bundleEngines } from './bench-bundles.mjs';
 import { COLD_LOADS, LOADS, Skipped } from './bench-loads.mjs';
 import { root } from './sources.mjs';
 
@@ -14,35 +13,6 @@ import { root } from './sources.mjs';
 
 const WARM_UP = 3;
 const PAIRS = Number(process.env.BENCH_PAIRS ?? 11);
-/** Below `node_modules`, where the other version finds its packages. */
-const WORK = path.join(root, 'node_modules/.cache/bench-against');
-
-/** @param {string} tree @param {string} name */
-async function bundle(tree, name) {
-  const outDir = path.join(WORK, name);
-  const input = {
-    engine: 'src/engine/index.ts',
-    parse: 'src/scenario/document/parse.ts',
-    docs: 'src/cli/bench/scenarios.ts',
-    library: 'src/scenario/library/index.ts',
-    raft: 'src/raft/bench.ts',
-  };
-  await build({
-    configFile: false,
-    root: tree,
-    logLevel: 'error',
-    ssr: { noExternal: true },
-    build: {
-      ssr: true,
-      outDir,
-      target: 'node26',
-      minify: false,
-      copyPublicDir: false,
-      rolldownOptions: { input, output: { entryFileNames: '[name].mjs', chunkFileNames: '[hash].mjs' } },
-    },
-  });
-  return outDir;
-}
 
 /** @typedef {import('./bench-loads.mjs').Figures} Figures */
 
@@ -104,18 +74,13 @@ const [commit = '', ...texts] = process.argv.slice(2);
 const loads = Object.keys(LOADS).filter(
   (name) => texts.length === 0 || texts.some((text) => name.includes(text)),
 );
-const archive = spawnSync('git', ['archive', commit], { cwd: root, maxBuffer: 1 << 28 });
-if (archive.status !== 0 || loads.length === 0) {
+const versions = loads.length === 0 ? null : await bundleEngines(commit);
+if (versions === null) {
   process.stderr.write(
     `expected a commit of this repository, then parts of these names: ${Object.keys(LOADS).join('; ')}\n`,
   );
   process.exit(2);
 }
-const tree = path.join(WORK, 'tree');
-rmSync(WORK, { recursive: true, force: true });
-mkdirSync(tree, { recursive: true });
-execFileSync('tar', ['-x', '-C', tree], { input: archive.stdout });
-const versions = /** @type {const} */ ([await bundle(tree, 'before'), await bundle(root, 'now')]);
 for (const load of loads)
   await compare(load, versions).catch((error) => {
     if (error instanceof Skipped)

@@ -153,7 +153,7 @@ const listed = [
   {
     path: ENGINE,
     may: [BASE, MODEL, FORMATS, SIM, RAFT, SYSTEMS, FAULTS, CHECKS, SCENARIO, HUNT],
-    packages: [BYTES],
+    packages: [BYTES, 'fflate'],
     pure: true,
   },
   // SQLite beside a run: never a part of it.

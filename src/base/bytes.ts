@@ -5,11 +5,11 @@ const FLOAT = new Float64Array(1);
 const FLOAT_BYTES = new Uint8Array(FLOAT.buffer);
 
 /** Zigzag encoding: maps a signed integer to one ≥ 0, so that small magnitudes stay small. */
-export function zigzagEncode(value: number): number {
+function zigzagEncode(value: number): number {
   return value < 0 ? -value * 2 - 1 : value * 2;
 }
 
-export function zigzagDecode(value: number): number {
+function zigzagDecode(value: number): number {
   return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
 

@@ -1,5 +1,4 @@
 import { ByteReader, ByteWriter } from './bytes.ts';
-import type { SectionedBytes } from './sections.ts';
 
 const INITIAL_CAPACITY = 64;
 const EMPTY_BYTES = new Uint8Array(0);
@@ -39,22 +38,26 @@ export class SerialisedColumn {
   }
 }
 
-/** Appends each column to `out` as one section, and clears the columns. What `out` already holds is the first section. */
-export function writeColumns(columns: readonly SerialisedColumn[], out: ByteWriter): SectionedBytes {
-  const endOffsets = [out.length];
+/** Appends the number of columns and then each column's length and bytes to `out`, and clears the columns. */
+export function writeColumns(columns: readonly SerialisedColumn[], out: ByteWriter): void {
+  out.varint(columns.length);
   for (const column of columns) {
+    out.varint(column.out.length);
     out.appendAll(column.out);
     column.out.clear();
-    endOffsets.push(out.length);
   }
-  return { bytes: out.take(), ends: endOffsets };
 }
 
-/** Points each column's reader at the start of its section. Columns created after the state was written have no section. */
+/** Points each column's reader at its bytes, which `writeColumns` put into `bytes` at `offset`. Columns created since then have none. */
 export function rewindColumnReaders(
   columns: readonly SerialisedColumn[],
-  { bytes, ends }: SectionedBytes,
+  bytes: Uint8Array,
+  offset: number,
 ): void {
-  for (let i = 0; i + 1 < ends.length; i++)
-    (columns[i] as SerialisedColumn).from.begin(bytes, ends[i] as number);
+  const from = new ByteReader(bytes, offset);
+  for (const column of columns.slice(0, from.varint())) {
+    const length = from.varint();
+    column.from.begin(bytes, from.offset);
+    from.offset += length;
+  }
 }

@@ -2,11 +2,10 @@
 
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { ByteWriter } from './bytes.ts';
 import { GraphCodec } from './graph-codec.ts';
-import { DeltaPacker } from './pack.ts';
 import type { RecordStorage } from './record-list.ts';
 import { Rng } from './rng.ts';
-import type { SectionedBytes } from './sections.ts';
 import type { HasNormalisableLayout } from './normalise.ts';
 import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
 import { SharedAcrossCopies } from './shared-across-copies.ts';
@@ -57,7 +56,7 @@ function codecOf(records = new Plain()): GraphCodec {
 
 describe('a state as bytes', () => {
   test('does not grow with the padding of a value', () => {
-    const { bytes } = codecOf().write([`{"note":"${'large'.padEnd(16_384, '.')}"}`]);
+    const bytes = codecOf().write([`{"note":"${'large'.padEnd(16_384, '.')}"}`]);
     expect(bytes.length).toBeLessThan(50);
   });
 
@@ -146,16 +145,18 @@ describe('a state as bytes', () => {
     const back = codec.read(second) as typeof state;
     expect(back.logs).toEqual(state.logs);
     expect(back.logs[0]?.[0]).toBe(record);
-    expect(codec.readRecord(codec.writeRecord(other), 0)).toEqual(other);
+    const out = new ByteWriter();
+    codec.writeRecord(other, out);
+    expect(codec.readRecord(out.take(), 0)).toEqual(other);
     // Writing the state that was read back adds no new records.
-    expect(codec.write(back).bytes.length).toBe(first.bytes.length);
+    expect(codec.write(back).length).toBe(first.length);
     expect(records.all).toHaveLength(2);
   });
 
   test('keeps what is referred to twice one thing, from state to state, however that changes', () => {
     const codec = codecOf();
     const [a, b, c] = [new Account('a'), new Account('b'), new Account('c')];
-    const written: { readonly bytes: SectionedBytes; readonly state: readonly Account[] }[] = [];
+    const written: { readonly bytes: Uint8Array; readonly state: readonly Account[] }[] = [];
     for (const state of [
       [a, b, a],
       [a, b, c],
@@ -182,21 +183,6 @@ describe('a state as bytes', () => {
     const codec = codecOf();
     expect(codec.write(new Bag([3, 1, 2]))).toEqual(codec.write(new Bag([2, 3, 1])));
     expect(codec.read(codec.write([new Bag([2, 1])]))).toEqual([new Bag([1, 2])]);
-  });
-
-  test('differs from the next one only where something has changed', () => {
-    const codec = codecOf();
-    const accounts = Array.from({ length: 500 }, (_, i) => new Account(`account ${i} of so many`));
-    const before = codec.write(accounts);
-    for (let round = 0; round < 20; round++) {
-      const at = (round * 37) % accounts.length;
-      (accounts[at] as Account).balance += 1_000;
-      accounts.splice(round * 11, 1, new Account('new'));
-      codec.write(accounts);
-    }
-    const after = codec.write(accounts);
-    expect(codec.read(after)).toEqual(accounts);
-    expect(new DeltaPacker().pack(after, before).bytes.length).toBeLessThan(before.bytes.length / 15);
   });
 });
 
@@ -307,7 +293,7 @@ describe('a state read into one that is given up', () => {
     const drawList = (depth: number): unknown[] =>
       Array.from({ length: rng.below(5) }, () => draw(depth + 1));
     let now: object = {};
-    const states: { readonly bytes: SectionedBytes; readonly state: object }[] = [];
+    const states: { readonly bytes: Uint8Array; readonly state: object }[] = [];
     for (let round = 0; round < 300; round++) {
       accounts.length = 0;
       const state = { one: drawList(0), two: draw(0), three: draw(0) };

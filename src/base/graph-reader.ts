@@ -17,7 +17,6 @@ import {
   LATIN1_STRING_TAG,
   MAP_TAG,
   NON_NEGATIVE_INTEGER_TAG,
-  FIRST_NEAR_NUMBER_TAG,
   NEGATIVE_INTEGER_TAG,
   EMPTY_OBJECT_FIELDS,
   NULL_TAG,
@@ -35,11 +34,9 @@ import {
 } from './graph-tags.ts';
 import type { ObjectFields } from './graph-tags.ts';
 import { readChars } from './chars.ts';
-import { RecentNumbers } from './recent-numbers.ts';
 import type { RecordStorage } from './record-list.ts';
 import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
-import type { SectionedBytes } from './sections.ts';
 import type { ObjectShape } from './shapes.ts';
 import type { RngStreamTable } from './rng-stream-table.ts';
 import type { InternTables } from './intern-tables.ts';
@@ -60,13 +57,11 @@ export class GraphReader {
   private isPlain = false;
   /** The id of the previous record in the current array. Record ids are stored as differences from it. */
   private lastRecord = 0;
-  private readonly recent = new RecentNumbers();
   /** The number of objects read so far. */
   private ordinal = 0;
-  /** The objects that are referenced more than once, by id. `places` and `ids` list the ordinal and id of each, in reading order. */
+  /** The objects that are referenced more than once, by id. An object's id is its ordinal, and `places` lists them in ascending order. */
   private shared: Map<number, object> = EMPTY_MAP;
   private places: readonly number[] = [];
-  private ids: readonly number[] = [];
   private next = 0;
   private nextPlace = -1;
 
@@ -85,21 +80,18 @@ export class GraphReader {
   }
 
   /** Reads a state: first the table of objects that are referenced more than once, then the root. */
-  state(state: SectionedBytes, previous: unknown): unknown {
-    const from = new ByteReader(state.bytes);
+  state(state: Uint8Array, previous: unknown): unknown {
+    const from = new ByteReader(state);
     const places: number[] = [];
-    const ids: number[] = [];
     let place = 0;
     for (let remaining = from.varint(); remaining > 0; remaining--) {
       place += from.varint();
       places.push(place);
-      ids.push(from.varint());
     }
     this.shared = new Map();
     this.places = places;
-    this.ids = ids;
     this.nextPlace = places[0] ?? -1;
-    rewindColumnReaders(this.tables.shapes.columns, state);
+    rewindColumnReaders(this.tables.shapes.columns, state, from.offset);
     return this.value(previous);
   }
 
@@ -122,7 +114,6 @@ export class GraphReader {
   private valueOf(tag: number, previous: unknown): unknown {
     const { from } = this;
     if (tag >= FIRST_SMALL_INTEGER_TAG) return tag - FIRST_SMALL_INTEGER_TAG;
-    if (tag >= FIRST_NEAR_NUMBER_TAG) return this.number(this.recent.named(tag - FIRST_NEAR_NUMBER_TAG));
     if (tag >= FIRST_RECORD_TAG) {
       this.lastRecord += from.signed();
       return this.records.get(this.lastRecord, tag - FIRST_RECORD_TAG);
@@ -137,7 +128,7 @@ export class GraphReader {
       case FALSE_TAG:
         return false;
       case NON_NEGATIVE_INTEGER_TAG:
-        return this.number(from.varint());
+        return from.varint();
       case NEGATIVE_INTEGER_TAG:
         return -from.varint();
       case FLOAT_TAG:
@@ -170,11 +161,6 @@ export class GraphReader {
 
   private letters(tag: number): string {
     return readChars(this.from, this.from.varint(), tag === WIDE_STRING_TAG);
-  }
-
-  private number(value: number): number {
-    this.recent.add(value);
-    return value;
   }
 
   /** Deserialises a class instance or a plain object. The method `record` also uses it to read a record. */
@@ -381,8 +367,8 @@ export class GraphReader {
   /** Begins reading the next object. Returns its id if it is referenced more than once, even from its own contents; otherwise `UNSHARED_OBJECT_ID`. */
   private begin(): number {
     if (this.ordinal++ !== this.nextPlace) return UNSHARED_OBJECT_ID;
-    const id = this.ids[this.next++] as number;
-    this.nextPlace = this.places[this.next] ?? -1;
+    const id = this.nextPlace;
+    this.nextPlace = this.places[++this.next] ?? -1;
     return id;
   }
 }

@@ -32,8 +32,6 @@ export const RNG_STREAM_TAG = 21;
 export const PADDED_STRING_TAG = 22;
 /** Tag of the first kind of record. The tags of the other kinds follow it. */
 export const FIRST_RECORD_TAG = 0x20;
-/** First tag for a number that is close to a recent one. The tag minus `FIRST_NEAR_NUMBER_TAG` is its code in `RecentNumbers`. */
-export const FIRST_NEAR_NUMBER_TAG = 0x40;
 /** Tags from this one up encode a small integer directly, as the tag minus `FIRST_SMALL_INTEGER_TAG`. */
 export const FIRST_SMALL_INTEGER_TAG = 0x80;
 

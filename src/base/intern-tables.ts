@@ -26,8 +26,9 @@ export class InternTables {
 
   /** Interns a string and returns its id. Undefined if the string is too long, or the table is full. */
   wordId(text: string): number | undefined {
+    if (text.length > WORD_MAX) return undefined;
     let id = this.wordIds.get(text);
-    if (id === undefined && text.length <= WORD_MAX && this.words.length < WORDS_MAX) {
+    if (id === undefined && this.words.length < WORDS_MAX) {
       id = this.words.length;
       this.words.push(text);
       this.wordIds.set(text, id);

@@ -1,6 +1,6 @@
 /**
- * An object whose layout depends on its history normalises that layout before it is serialised. Two nearly equal states then have
- * nearly equal bytes. Its contents must not change.
+ * An object whose layout depends on its history normalises that layout before it is serialised, so that its bytes have no
+ * leftovers and compress well. Its contents must not change.
  */
 export const NORMALISE_LAYOUT_METHOD = Symbol('settle');
 

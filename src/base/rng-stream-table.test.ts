@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { GraphCodec } from './graph-codec.ts';
 import { Rng } from './rng.ts';
-import type { SectionedBytes } from './sections.ts';
-import { NO_SECTIONS } from './sections.ts';
 import { RngStreamTable } from './rng-stream-table.ts';
 
 const NO_RECORDS = { add: () => 0, get: () => ({}), read: () => ({}), find: () => null };
@@ -12,7 +10,7 @@ test('streams come back as they stood, in new objects and in those of a state th
   const choice = Rng.fromSeed(8);
   const state = Array.from({ length: 400 }, (_, i) => Rng.fromSeed(1).fork(`stream ${i}`));
   const kept: {
-    readonly bytes: SectionedBytes;
+    readonly bytes: Uint8Array;
     readonly table: RngStreamTable;
     readonly next: readonly number[];
   }[] = [];
@@ -27,7 +25,7 @@ test('streams come back as they stood, in new objects and in those of a state th
     state[choice.below(state.length)] = choice.fork(`moment ${i}`);
     kept.push({ bytes: codec.write(state, table), table, next: state.map((each) => each.clone().next()) });
   }
-  const given = codec.read(kept[0]?.bytes ?? NO_SECTIONS, kept[0]?.table) as Rng[];
+  const given = codec.read(kept[0]?.bytes ?? new Uint8Array(), kept[0]?.table) as Rng[];
   for (let i = 0; i < 100; i++) {
     const { bytes, table: of, next } = kept[choice.below(kept.length)] as (typeof kept)[number];
     const read = codec.read(bytes, of) as Rng[];

@@ -673,8 +673,8 @@ export class EngineCore implements Omit<
     this.idleState = this.run.watch.rest;
     if (this.history === null) return;
     const { keyframes, replayCheck, selfTest } = this.history;
-    if (keyframes.maybeKeep(this.run, spacing))
-      selfTest.onKept(this.run, keyframes, replayCheck, this.analysisHistory.memory);
+    if (!keyframes.maybeKeep(this.run, spacing)) return;
+    selfTest.onKept(this.run, keyframes, replayCheck, this.analysisHistory.memory);
     this.analysisHistory.maybeKeep();
   }
 

@@ -133,7 +133,6 @@ describe('keyframes', () => {
       list.reduce((sum, gap) => sum + gap, 0) / list.length;
     const half = Math.floor(gaps.length / 2);
     expect(average(gaps.slice(1, half))).toBeGreaterThan(1.3 * average(gaps.slice(half)));
-    // Keyframes whose base was dropped can still be restored.
     for (const moment of moments) expect(frames.nearest(moment, scenario).world.now).toBe(moment);
     const { count } = frames;
     frames.truncate(run);
@@ -183,6 +182,22 @@ describe('the trace of the far past', () => {
     const kinds = engine.trace({ ...ALL, before: Infinity }).records.map(({ event }) => event.kind);
     expect(kinds).toContain('process.crashed');
   });
+});
+
+test('the trace is the same whether or not it was asked for before the run went back and changed', () => {
+  const [asked, unasked] = [true, false].map((isAsked) => {
+    const built = createEngine(libraryDoc('first-light') as ScenarioDoc, { history: true });
+    if (!built.ok) throw new Error(built.error);
+    const engine = built.value;
+    if (isAsked) engine.trace({ ...ALL, before: 0 });
+    engine.advance(2_000_000);
+    engine.seek(1_500_000);
+    engine.act({ do: 'kill', process: 'store-1' });
+    engine.advance(1_600_000);
+    return engine.trace({ ...ALL, limit: 5_000, before: Infinity }).records;
+  });
+  expect(asked?.map(({ event }) => event.kind)).toContain('process.crashed');
+  expect(unasked).toEqual(asked);
 });
 
 test('a merge can be kept in a keyframe although its source’s log was restored from one', () => {

@@ -56,6 +56,8 @@ test.each([
       .sort((a, b) => a - b);
     const medianUs = must(usual[usual.length >> 1], 'a write');
     // Each try is replayed three times from the keyframe before it, so the tries follow one closely.
+    engine.rewrite([]);
+    while (engine.keyframeAt === 0) engine.advance(engine.at + 100 * MS);
     const from = engine.keyframeAt;
     const spikes = { split: 0, merge: 0, move: 0 };
     for (let i = 0; i < 10; i++)

@@ -14,8 +14,8 @@ import type { Run, RunChecker } from '../run/run.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import { snapshotIndexToDrop } from '../history/thinning.ts';
 
-/** The number of trace records between two snapshots of `RunAnalysis`. Checking this many records again takes well under a second. */
-const RECORDS_BETWEEN = 8_000;
+/** The fewest trace records between two snapshots of `RunAnalysis`. Checking this many records again takes well under a second. */
+const RECORDS_BETWEEN = 24_000;
 /**
  * The memory budget for all snapshots of `RunAnalysis`. The sizes below estimate a snapshot taken far from its neighbours; they were
  * measured on 9 stores with 400 peers, after one minute and after ten.
@@ -131,7 +131,10 @@ export class AnalysisHistory implements RunChecker {
     };
   }
 
-  /** Saves a snapshot of `RunAnalysis` if it has read enough trace records since the last snapshot. */
+  /**
+   * Saves a snapshot of `RunAnalysis` if it has read enough trace records since the last snapshot. Call after saving a keyframe, so that a
+   * replay can start exactly where the snapshot ends.
+   */
   maybeKeep(): void {
     const { copies, now } = this;
     const newestCopy = copies[copies.length - 1];

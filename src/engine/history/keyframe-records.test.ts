@@ -6,6 +6,7 @@ import { makeEntry } from '../../raft/index.ts';
 import type { Entry } from '../../raft/index.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
 import type { Ts } from '../../model/ts.ts';
+import { ByteStore } from './byte-store.ts';
 import { KeyframeRecordPool, DEDUPLICATED_OBJECT_FIELDS } from './keyframe-records.ts';
 
 function entryOf(index: number): Entry {
@@ -14,7 +15,8 @@ function entryOf(index: number): Entry {
 }
 
 test('entries of many keyframes come back in any order, and take little because they are alike', () => {
-  const kept = new KeyframeRecordPool();
+  const store = new ByteStore(0);
+  const kept = new KeyframeRecordPool(store);
   kept.writtenBy(new GraphCodec(kept, DEDUPLICATED_OBJECT_FIELDS));
   const count = 2_000;
   for (let index = 0; index < count; index++) {
@@ -31,11 +33,11 @@ test('entries of many keyframes come back in any order, and take little because 
     const { term, index: offset, type, data, conf } = entry;
     expect({ term, index: offset, type, data, conf }).toEqual({ ...entryOf(index) });
   }
-  expect(kept.bytes).toBeLessThan(count * 30);
+  expect(store.bytes).toBeLessThan(count * 30);
 });
 
 test('an entry tells its term, also a large one, and a row is written down beside the entry that made it', () => {
-  const kept = new KeyframeRecordPool();
+  const kept = new KeyframeRecordPool(new ByteStore(Infinity));
   kept.writtenBy(new GraphCodec(kept, DEDUPLICATED_OBJECT_FIELDS));
   const row = { key: 'k', value: 'v'.repeat(100), ts: 7 as Ts };
   const ids = [3, 255, 256, 70_000].map((term) => kept.add(makeEntry(term, 1, 'normal', null, null), 0));

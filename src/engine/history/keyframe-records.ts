@@ -2,13 +2,9 @@ import { must } from '../../base/assert.ts';
 import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 import type { GraphCodec } from '../../base/graph-codec.ts';
 import type { RecordStorage } from '../../base/record-list.ts';
-import type { PackedDelta } from '../../base/pack.ts';
-import { DeltaPacker, unpackDelta } from '../../base/pack.ts';
-import { ScratchBuffer } from '../../base/scratch-buffer.ts';
-import type { SectionedBytes } from '../../base/sections.ts';
-import { NO_SECTIONS, oneSection } from '../../base/sections.ts';
 import type { Entry } from '../../raft/index.ts';
 import type { CdcRow } from '../../systems/tikv/msg.ts';
+import type { ByteStore, StoredBytes } from './byte-store.ts';
 
 const ENTRY_FIELDS: readonly (keyof Entry)[] = ['term', 'index', 'type', 'data', 'conf'];
 const ROW_FIELDS: readonly (keyof CdcRow)[] = ['key', 'value', 'ts'];
@@ -22,36 +18,30 @@ const ROW_OF_CHANGES = 1;
 /** The placeholder Raft term of a stored CDC row, which has no term. It is never read. */
 const NO_TERM = -1;
 
-/** How many compressed blocks of log entries and rows stay unpacked, since a block that is read once is usually read again. */
-const UNPACKED_MAX = 16;
+/** How many blocks of log entries and rows stay unpacked, since a block that is read once is usually read again. */
+const UNPACKED_MAX = 8;
 /**
  * The size of the cache of record objects. Several peers ask for the same entry, and within this many consecutive ids they get the same
  * object.
  */
 const AT_HAND = 8_192;
-/** The number of consecutive compressed blocks that form a group. All but the first are stored as deltas from the first. */
-const BLOCKS_PER_GROUP = 16;
-const NO_STARTS = new Uint32Array(0);
 
-/** The packed log entries and rows that were added between two keyframes. */
+/** The log entries and rows that were added between two keyframes: their number, the length of each, and then their bytes. */
 interface Block {
   readonly first: number;
-  /** The block that this block is delta-encoded against, which pays because a run's records are alike; null if this block is stored in full. */
-  readonly base: Block | null;
-  readonly packed: PackedDelta;
+  readonly stored: StoredBytes;
   /** The terms of the block's entries, kept unpacked because a log often asks for nothing else. A single number if all terms are equal. */
   readonly terms: number | Uint8Array | Int32Array;
 }
 
 interface Unpacked {
-  readonly room: ScratchBuffer;
-  readonly block: SectionedBytes;
-  /** The offset of each record in the block. The array may be longer than the number of records. */
+  readonly bytes: Uint8Array;
+  /** The offset of each record in the block. */
   readonly starts: Uint32Array;
 }
 
 /**
- * Stores the Raft log entries and CDC rows of all state snapshots (keyframes), each only once and compressed. The same ones appear in many
+ * Stores the Raft log entries and CDC rows of all state snapshots (keyframes), each only once. The same ones appear in many
  * snapshots: a log keeps hundreds of entries for seconds, three peers share them, and their data waits in sorters. They are unpacked on
  * demand, because a replay reads only the newest.
  */
@@ -60,24 +50,23 @@ export class KeyframeRecordPool implements RecordStorage {
   private readonly unpacked = new Map<Block, Unpacked>();
   /** A cache of record objects, indexed by id modulo its size. */
   private readonly atHand: (KeptEntry | KeptRow | null)[] = Array.from({ length: AT_HAND }, () => null);
-  private pendingRecords: Uint8Array[] = [];
+  private readonly freshLengths = new ByteWriter();
+  private readonly freshRecords = new ByteWriter();
   private freshTerms: number[] = [];
   private count = 0;
-  private packedBytes = 0;
   private codec: GraphCodec | null = null;
-  private readonly packer = new DeltaPacker();
+
+  constructor(private readonly store: ByteStore) {}
 
   /** Sets the codec for the pooled log entries and rows. It is the same codec that encodes the state snapshots (keyframes). */
   writtenBy(codec: GraphCodec): void {
     this.codec = codec;
   }
 
-  get bytes(): number {
-    return this.packedBytes;
-  }
-
   add(record: object, kind: number): number {
-    this.pendingRecords.push(must(this.codec, 'codec').writeRecord(record));
+    const start = this.freshRecords.length;
+    must(this.codec, 'codec').writeRecord(record, this.freshRecords);
+    this.freshLengths.varint(this.freshRecords.length - start);
     this.freshTerms.push(kind === ENTRY_KIND ? (record as Entry).term : NO_TERM);
     return this.count++;
   }
@@ -101,38 +90,25 @@ export class KeyframeRecordPool implements RecordStorage {
     this.unpacked.clear();
   }
 
-  /** Compresses the log entries and rows added since the last call into a new block. */
+  /** Puts the log entries and rows added since the last call into a new block. */
   seal(): void {
-    const { pendingRecords } = this;
-    if (pendingRecords.length === 0) return;
+    const { freshLengths, freshRecords, freshTerms } = this;
+    if (freshTerms.length === 0) return;
     const out = new ByteWriter();
-    out.varint(pendingRecords.length);
-    for (const { length } of pendingRecords) out.varint(length);
-    for (const bytes of pendingRecords) out.append(bytes, 0, bytes.length);
-    const { length } = this.blocks;
-    const baseBlock =
-      length % BLOCKS_PER_GROUP === 0 ? null : (this.blocks[length - (length % BLOCKS_PER_GROUP)] as Block);
-    const packedDelta = this.packer.pack(oneSection(out.take()), this.sectionsOf(baseBlock));
-    const terms = inFewBytes(this.freshTerms);
-    this.blocks.push({
-      first: this.count - pendingRecords.length,
-      base: baseBlock,
-      packed: packedDelta,
-      terms,
-    });
-    this.packedBytes += packedDelta.bytes.length + (typeof terms === 'number' ? 0 : terms.byteLength);
-    this.pendingRecords = [];
+    out.varint(freshTerms.length);
+    out.appendAll(freshLengths);
+    out.appendAll(freshRecords);
+    const first = this.count - freshTerms.length;
+    this.blocks.push({ first, stored: this.store.add(out.take()), terms: inFewBytes(freshTerms) });
+    freshLengths.clear();
+    freshRecords.clear();
     this.freshTerms = [];
   }
 
   read(id: number): object {
     const block = this.blockOf(id);
-    const unpackedBlock = this.unpack(block);
-    const { starts } = unpackedBlock;
-    return must(this.codec, 'codec').readRecord(
-      unpackedBlock.block.bytes,
-      must(starts[id - block.first], 'record'),
-    );
+    const { bytes, starts } = this.unpack(block);
+    return must(this.codec, 'codec').readRecord(bytes, must(starts[id - block.first], 'record'));
   }
 
   termOf(id: number): number {
@@ -151,37 +127,23 @@ export class KeyframeRecordPool implements RecordStorage {
     return must(this.blocks[low], 'block of a record');
   }
 
-  private sectionsOf(block: Block | null): SectionedBytes {
-    return block === null ? NO_SECTIONS : this.unpack(block).block;
-  }
-
   private unpack(block: Block): Unpacked {
     const cachedBlock = this.unpacked.get(block);
     if (cachedBlock !== undefined) return cachedBlock;
-    const base = this.sectionsOf(block.base);
-    const { room, starts: old } = this.giveUpOldest() ?? { room: new ScratchBuffer(), starts: NO_STARTS };
-    const records = unpackDelta(block.packed, base, room);
-    const unpackedBlock = { room, block: records, starts: startsIn(records.bytes, old) };
+    const [oldest] = this.unpacked.keys();
+    if (oldest !== undefined && this.unpacked.size === UNPACKED_MAX) this.unpacked.delete(oldest);
+    const bytes = this.store.read(block.stored);
+    const unpackedBlock = { bytes, starts: startsIn(bytes) };
     this.unpacked.set(block, unpackedBlock);
     return unpackedBlock;
   }
-
-  /** If the cache of unpacked blocks is full, removes the oldest and returns it, so that its buffers can be reused. */
-  private giveUpOldest(): Unpacked | null {
-    if (this.unpacked.size < UNPACKED_MAX) return null;
-    for (const [block, unpacked] of this.unpacked) {
-      this.unpacked.delete(block);
-      return unpacked;
-    }
-    return null;
-  }
 }
 
-/** Returns the offset of each record in a block, which begins with the lengths of all its records. Reuses `starts` if it is large enough. */
-function startsIn(block: Uint8Array, starts: Uint32Array): Uint32Array {
+/** Returns the offset of each record in a block, which begins with the lengths of all its records. */
+function startsIn(block: Uint8Array): Uint32Array {
   const reader = new ByteReader(block);
   const count = reader.varint();
-  const offsets = count <= starts.length ? starts : new Uint32Array(count * 2);
+  const offsets = new Uint32Array(count);
   let offset = 0;
   for (let i = 0; i < count; i++) {
     offsets[i] = offset;

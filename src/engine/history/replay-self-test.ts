@@ -4,7 +4,7 @@ import type { Keyframes } from './keyframes.ts';
 import type { ReplayCheck } from './replay-check.ts';
 import type { Run, RunChecker } from '../run/run.ts';
 
-/** The number of keyframes between two self-tests. A self-test takes about as long as one keyframe. */
+/** The number of keyframes between two self-tests. A self-test replays one of their intervals. */
 const SELF_TEST_INTERVAL = 64;
 
 /**

@@ -18,7 +18,8 @@ test('clusters in trouble look the same when the run goes back to them', () => {
     engine.advance(nemesis.nextAt);
     nemesis.strike(engine);
   }
-  expect(engine.keyframes?.count).toBeGreaterThan(2);
+  expect(engine.keyframeAt).toBeGreaterThan(Math.min(...seen.keys()));
+  expect(engine.keyframeAt).toBeLessThan(Math.max(...seen.keys()));
   for (const [at, before] of [...seen].filter((_, i) => i % 2 === 0).reverse()) {
     engine.seek(at);
     expect(look(), `at ${at}`).toEqual(before);
