@@ -31,14 +31,20 @@ export interface Rule {
 
 /** Returns the ticks of the time axis with their labels, which have as many decimals as the ticks' distance needs. */
 export function axisTicks(pen: Pen): { at: SimTime; label: string }[] {
-  const ticks = timeTicks(pen.sheet.range, Math.max(2, Math.floor(pen.sheet.plot.w / TICK_SPACING_PX)));
+  const { range, origin } = pen.sheet;
+  const zero = origin ?? 0;
+  const ticks = timeTicks(
+    { from: range.from - zero, to: range.to - zero },
+    Math.max(2, Math.floor(pen.sheet.plot.w / TICK_SPACING_PX)),
+  );
   const stepUs = (ticks[1] ?? 1) - (ticks[0] ?? 0);
   const isInMinutes = ticks.length > 1 && stepUs % US_PER_MIN === 0;
   const decimals = ticks.length > 1 ? Math.max(0, 7 - String(stepUs).length) : 3;
-  return ticks.map((at) => ({
-    at,
-    label: isInMinutes ? `${at / US_PER_MIN} min` : `${(at / US_PER_S).toFixed(decimals)} s`,
-  }));
+  return ticks.map((us) => {
+    const length = Math.abs(us);
+    const label = isInMinutes ? `${length / US_PER_MIN} min` : `${(length / US_PER_S).toFixed(decimals)} s`;
+    return { at: zero + us, label: origin === null ? label : `T${us < 0 ? '−' : '+'}${label}` };
+  });
 }
 
 /** Draws the time axis, the actions and the faults. Returns their height, and the lines that continue across the tracks. */

@@ -1,4 +1,5 @@
 import type { TimeRange } from '../model/range.ts';
+import type { SimTime } from '../model/time.ts';
 import type { MapMeasure, TrackId, Tracks } from '../model/tracks.ts';
 import { axisTicks, drawHead } from './axis.ts';
 import type { Rule } from './axis.ts';
@@ -23,6 +24,8 @@ export interface TracksLayoutOptions {
   readonly overflow?: 'scroll' | 'omit';
   /** The time range to draw; by default that of the tracks. */
   readonly range?: TimeRange;
+  /** If set, the axis counts from this time, as T+0, instead of from the start of the run. */
+  readonly origin?: SimTime;
   readonly words: TrackWords;
   /** The tracks to highlight, besides the culprits of the query's lag. */
   readonly highlighted?: readonly TrackId[];
@@ -79,7 +82,16 @@ export function layoutTracks(tracks: Tracks, options: TracksLayoutOptions): Trac
   const highlighted = new Set([...(options.highlighted ?? []), ...(tracks.culprits?.tracks ?? [])]);
   const allGroups = withOnly(groupsOf(tracks, range, options, highlighted), options.only, highlighted);
   const plot = plotOf(allGroups, width, measure);
-  const sheet: Sheet = { tracks, range, width, plot, words, measure, legend: new Map() };
+  const sheet: Sheet = {
+    tracks,
+    range,
+    origin: options.origin ?? null,
+    width,
+    plot,
+    words,
+    measure,
+    legend: new Map(),
+  };
 
   const headPen = new Pen(sheet);
   const { height: headPx, rules } = drawHead(headPen);

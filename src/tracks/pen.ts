@@ -55,6 +55,7 @@ export interface TextStyle {
 export interface Sheet {
   readonly tracks: Tracks;
   readonly range: TimeRange;
+  readonly origin: SimTime | null;
   readonly width: number;
   /** The left edge and width of the area to which the time axis applies. The tracks' names are on its left, and their scales on its right. */
   readonly plot: { readonly x: number; readonly w: number };
