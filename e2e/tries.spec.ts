@@ -21,7 +21,9 @@ test('two remedies are compared by mouse, and a link and a saved page have both'
 
   const html = (await save(page, 'Save as HTML')).toString();
   expect(html).toContain('&lt;b>Evict&lt;/b> &amp; wait');
-  expect(html).toMatch(/Timeline.*<svg.*Limitations of the model.*href="[^"]*tries=/s);
+  expect(html).toMatch(
+    /ended the impact: evict leaders.*Timeline.*<svg.*Simulated alternatives.*href="[^"]*tries=/s,
+  );
 
   await names.nth(1).click();
   await expect(tool.locator('[aria-current]')).toContainText('Kill capture B');
@@ -50,6 +52,8 @@ test('What would help? names the cause, and its search goes on after Cancel', as
   await expect(tool.getByRole('status')).toHaveText(/^“Evict leaders from store 3” is best/, SLOWLY);
   await expect(tool).toContainText(/there is a network partition between capture B and store 3/);
   await expect(tool.locator('details[open] pre')).toContainText(/add evict-leader-scheduler.*Roll back/s);
+  await tool.locator('.tries-unlisted summary').click();
+  await expect(tool.locator('.tries-unlisted p').last()).toContainText('Pause changefeed cf-1');
   await tool.getByRole('button', { name: 'Try them too' }).click();
   await tool.getByRole('button', { name: 'Cancel' }).click();
   await expect(tool.getByRole('status')).toHaveText('Some mitigations have not been simulated.');

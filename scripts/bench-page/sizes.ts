@@ -42,7 +42,7 @@ export const measureSizes: Section = async (newPage) => {
     await page.evaluate(() => window.raftide.pause().then(() => window.raftide.seek('4.5s')));
     await step('What would help?', async () => {
       await button('What would help?').click();
-      await button('Save as HTML').waitFor();
+      await page.locator('[data-view=tries][aria-busy=false]').waitFor();
     });
     await step('write-up', () =>
       Promise.all([page.waitForEvent('download'), button('Save as HTML').click()]),

@@ -1,8 +1,8 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { escapeControlChars } from '../base/text.ts';
 import { triesComparison, type ComparedTries } from '../headless/tries.ts';
-import { formatTimeToMs, US_PER_MS } from '../model/time.ts';
-import { triesWordsEn } from '../model/words/tries.ts';
+import { formatTimeToMs, US_PER_MS, type SimTime } from '../model/time.ts';
+import { describeOrigin, triesWordsEn } from '../model/words/tries.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { parseTryTexts } from '../scenario/actions/parse-try.ts';
 import { runbookOf, runbookText } from '../scenario/actions/runbook.ts';
@@ -10,7 +10,6 @@ import { NO_CLICKS } from '../scenario/document/authorship.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { openTriesOf, type OpenTries } from '../scenario/document/kept-tries.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
-import { WRITE_UP_FORMATS, writeUpOf, type WriteUpFormat } from '../scenario/write-up/write-up.ts';
 import { withoutFlag, type Args } from './args.ts';
 import { EXIT_FAILED, EXIT_OK, type CliCommand } from './command.ts';
 import type { CliDependencies } from './dependencies.ts';
@@ -25,6 +24,7 @@ import {
 } from './load-scenario.ts';
 import { RUN_HEAP_SHARE } from './memory.ts';
 import { formatTable } from './table.ts';
+import { printWriteUp, readWriteUpFlag } from './write-up.ts';
 
 export const TRIES_COMMAND: CliCommand = {
   name: 'tries',
@@ -49,7 +49,8 @@ export const TRIES_COMMAND: CliCommand = {
     },
     '--write-up': {
       value: 'FORMAT',
-      about: 'Print an incident report instead of the table, as html or markdown.',
+      about:
+        'Print an incident report instead, as html or markdown. It describes the scenario with its own fixes, and lists the mitigations as alternatives.',
     },
     '--json': JSON_FLAG,
     '--base': BASE_URL_FLAG,
@@ -59,52 +60,52 @@ export const TRIES_COMMAND: CliCommand = {
 };
 
 async function tries(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
-  const format = readFormat(args);
+  const format = readWriteUpFlag(args, ['--json']);
   if (!format.ok) return format;
   const source = await loadScenario(args.positional[0] ?? '', withoutFlag(args, '--until'), io);
   if (!source.ok) return source;
-  const { scenario: document, allowsRefusals, viewpoint } = source.value;
+  const { scenario: document } = source.value;
   const [givenAt, givenUntil] = [readTimeFlag('--at', args, 0), readTimeFlag('--until', args)];
   if (!givenAt.ok) return givenAt;
   if (!givenUntil.ok) return givenUntil;
-  const linked = givenAt.value === null ? triesOfLink(source.value) : null;
-  const at = givenAt.value ?? linked?.tries.at;
+  const compared = await compare(source.value, { at: givenAt.value, until: givenUntil.value }, args, deps);
+  if (!compared.ok) return compared;
+  const { report, alternatives, toggled } = compared.value;
+  const exitCode = report.ok ? EXIT_OK : EXIT_FAILED;
+  if (format.value === null) {
+    await io.out(`${args.has('--json') ? JSON.stringify(report) : asText(document, compared.value)}\n`);
+    return ok(exitCode);
+  }
+  const until = givenUntil.value ?? Math.max(document.untilUs, Math.round(report.untilMs * US_PER_MS));
+  const plan = { format: format.value, until, toggled, alternatives };
+  const printed = await printWriteUp(source.value, plan, args, io, deps);
+  return printed.ok ? ok(exitCode) : printed;
+}
+
+/** Compares the mitigations of the flags, and those of the scenario's link unless a time is `given` for them. */
+async function compare(
+  source: LoadedScenario,
+  given: Record<'at' | 'until', SimTime | null>,
+  args: Args,
+  deps: CliDependencies,
+): Promise<Result<ComparedTries>> {
+  const { scenario, allowsRefusals, viewpoint } = source;
+  const linked = given.at === null ? triesOfLink(source) : null;
+  const at = given.at ?? linked?.tries.at;
   if (at === undefined)
     return fail('tries: --at is missing; expected the time of the mitigations, such as --at 5s');
   const typed = parseTryTexts(args.all('--try'), at);
   if (!typed.ok) return fail(`--${typed.error}`);
-  const compared = await triesComparison({
-    ...(linked === null
-      ? { scenario: document, authorship: { ...NO_CLICKS, ...viewpoint } }
-      : asSaved(linked)),
+  return triesComparison({
+    ...(linked === null ? { scenario, authorship: { ...NO_CLICKS, ...viewpoint } } : asSaved(linked)),
     at,
     tries: [...(linked?.all ?? []), ...typed.value],
     all: args.has('--all'),
     base: args.value('--base'),
-    until: givenUntil.value ?? linked?.tries.until ?? null,
+    until: given.until ?? linked?.tries.until ?? null,
     allowsRefusals,
     memoryBytes: RUN_HEAP_SHARE * deps.heapBytes,
   });
-  if (!compared.ok) return compared;
-  const { report } = compared.value;
-  await io.out(printed(format.value, document, compared.value));
-  return ok(report.ok ? EXIT_OK : EXIT_FAILED);
-}
-
-type Format = WriteUpFormat | 'json' | 'text';
-
-function readFormat(args: Args): Result<Format> {
-  const wanted = args.value('--write-up');
-  if (wanted === null) return ok(args.has('--json') ? 'json' : 'text');
-  if (args.has('--json')) return fail('tries: expected --write-up or --json, not both');
-  const format = WRITE_UP_FORMATS.find((each) => each === wanted);
-  return format ? ok(format) : fail(`--write-up: expected html or markdown, got ${JSON.stringify(wanted)}`);
-}
-
-function printed(format: Format, document: ScenarioDoc, compared: ComparedTries): string {
-  if (format === 'json') return `${JSON.stringify(compared.report)}\n`;
-  if (format === 'text') return `${asText(document, compared)}\n`;
-  return escapeControlChars(writeUpOf(compared.source, format));
 }
 
 function triesOfLink({ scenario: document, viewpoint }: LoadedScenario): OpenTries | null {
@@ -116,7 +117,7 @@ function asSaved({ request: { scenario, toggled } }: OpenTries) {
   return { scenario, toggled };
 }
 
-function asText(document: ScenarioDoc, { report, columns, rows, source }: ComparedTries): string {
+function asText(document: ScenarioDoc, { report, columns, rows, alternatives }: ComparedTries): string {
   if (report.tries.every(({ stoppedAtMs }) => (stoppedAtMs ?? Infinity) <= report.atMs))
     return report.verdict;
   const { commands, rulesOff } = report.incident;
@@ -126,10 +127,10 @@ function asText(document: ScenarioDoc, { report, columns, rows, source }: Compar
   ];
   const omitted = report.omitted.map((action) => formatTimedCommand({ at: action.at, action }));
   const timers = timersInUseOf(document).timers === 'real' ? 'production' : 'fast';
-  const runbooks = source.report.tries.flatMap(({ index, commands: steps, isRefused }) => {
-    const runbook = isRefused ? null : runbookOf(steps, source.scenario, triesWordsEn.runbook);
+  const runbooks = alternatives.report.tries.flatMap(({ commands: steps, isRefused }, place) => {
+    const runbook = isRefused ? null : runbookOf(steps, alternatives.scenario, triesWordsEn.runbook);
     if (runbook === null) return [];
-    const heading = triesWordsEn.onRealCluster(source.nameOfTry(index));
+    const heading = triesWordsEn.onRealCluster(report.tries[place]?.name ?? '');
     return escapeControlChars(`${heading}\n${runbookText(runbook, triesWordsEn.runbook)}`);
   });
   const searched = report.search === null ? [] : triesWordsEn.searched(report.search);
@@ -147,7 +148,7 @@ function asText(document: ScenarioDoc, { report, columns, rows, source }: Compar
       [...columns.keys()].slice(1, -1),
     ),
     escapeControlChars(report.verdict),
-    [...searched, ...hint].join(' '),
+    [describeOrigin(alternatives.report, triesWordsEn), ...searched, ...hint].join(' '),
     ...runbooks,
     triesWordsEn.modelOnly,
   ]

@@ -1,8 +1,6 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { Comparison, toEnd } from '../engine/tries/comparison.ts';
 import { BranchPoint } from '../engine/tries/branch-point.ts';
-import { faultStatementOf } from '../faults/index.ts';
-import { actionStatement } from '../model/actions/index.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TriesComparison } from '../model/tries.ts';
 import { english, type Statement } from '../model/words/index.ts';
@@ -22,7 +20,7 @@ import {
   type Try,
 } from '../scenario/document/tries.ts';
 import { comparisonOfTries, typedNameOfTry } from '../scenario/link/compared-tries.ts';
-import type { WriteUpSource } from '../scenario/write-up/write-up.ts';
+import type { Alternatives } from '../scenario/write-up/source.ts';
 import { invalidFaultError, refusedCommandText, userCommandTexts } from './commands.ts';
 import { linkBaseUrl } from './link-base.ts';
 
@@ -49,10 +47,11 @@ export interface ComparedTries {
   readonly report: TriesComparison;
   readonly columns: string[];
   readonly rows: string[][];
-  readonly source: WriteUpSource;
+  readonly toggled: KeptTries['toggled'];
+  readonly alternatives: Alternatives;
 }
 
-/** Plays and ranks remedies. Returns the report, its table, and the input for a write-up. */
+/** Plays and ranks remedies. Returns the report, its table, and the input for an incident report. */
 export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedTries>> {
   const { scenario: document, at, until, authorship } = plan;
   const omitted = authorship ? laterFixesOf({ document, ...authorship }, at) : [];
@@ -97,20 +96,8 @@ export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedT
   const tell = (statement: Statement) => formatStatement(statement, english);
   return ok({
     report,
-    source: {
-      scenario,
-      toggled,
-      report: played,
-      words: triesWordsEn,
-      language: 'en',
-      tell,
-      link: report.tries.find(({ commands }) => commands.length === 0)?.link ?? null,
-      nameOfTry: (index) => typedNameOfTry(kept, index),
-      nameOfCommand: (each) =>
-        tell((each.do === 'fault' ? faultStatementOf(each) : null) ?? actionStatement(each)),
-      nameOfZone: (id) => id,
-      withNames: (text) => text,
-    },
+    toggled,
+    alternatives: { report: played, scenario, names: tries.map(({ name }) => name) },
     columns: columnsOfTries(played, triesWordsEn),
     rows: played.tries.map((each) => [
       typedNameOfTry(kept, each.index),

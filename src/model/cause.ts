@@ -68,6 +68,15 @@ export function rootCausesOf({ says }: Pick<Cause, 'says'>): readonly RootCauseS
   return says[0] === 'cause.several' ? says[1] : [says];
 }
 
+/** True if the cause is something broken or stopped, rather than a recovery step or ordinary work. */
+export function isFailureCause(cause: Cause): boolean {
+  return (
+    cause.fault !== null ||
+    waitNeedsUserAction(cause) ||
+    rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused')
+  );
+}
+
 export function haveSameRoot(a: Pick<Cause, 'says'>, b: Pick<Cause, 'says'>): boolean {
   return a.says.join() === b.says.join();
 }

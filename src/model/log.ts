@@ -33,6 +33,20 @@ export function withDisplayNames(words: string): string {
     .join('');
 }
 
+/** Matches the default name of a zone, in any release's spelling, and captures its number. */
+export const NUMBERED_ZONE = /^(?:AZ|Data centre|Zone) (\d+)$/;
+
+/** Replaces the IDs of these zones in a text (`zone az-1`, `az:az-1`) with their names. */
+export function withZonesNamed(
+  words: string,
+  zones: readonly { readonly id: string }[],
+  nameOf: (id: string) => string,
+): string {
+  return words.replaceAll(/(?:zone |可用区 ?|az:)([\w-]+)/g, (whole, id: string) =>
+    zones.some((zone) => zone.id === id) ? nameOf(id) : whole,
+  );
+}
+
 function renamed(words: string): string {
   return words
     .replaceAll(/(?<![\w=-])(?:r-)?store-(\d+)\b/g, 'store $1')

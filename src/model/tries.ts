@@ -73,13 +73,23 @@ export interface Runbook {
 /** How far a search for remedies goes: only the candidates for a suspected cause and their pairs, or all candidates. */
 export type SearchScope = 'likely' | 'all';
 
-/** Counts the candidates of a search for remedies that its table does not list. */
+/** The candidates of a search for mitigations that its table does not list. */
 export interface SearchCounts {
   /** How many unlisted candidates help too, but less than the listed ones. */
   readonly weaker: number;
   readonly inVain: number;
   readonly untried: number;
+  /** The commands of each candidate that `weaker` counts. */
+  readonly weakerTries: readonly TimedActions[];
+  /** The commands of each candidate that `inVain` counts. */
+  readonly inVainTries: readonly TimedActions[];
 }
+
+/** The metrics of a mitigation's run, measured from the start of the incident instead of from the mitigation. */
+export type MetricsSinceIncident = Pick<
+  TryResult,
+  'recoveredAfterMs' | 'wholeAfterMs' | 'worstLagMs' | 'withoutServiceMs' | 'failedWrites'
+>;
 
 /** The result of one simulated remedy, measured from the moment at which the remedies start. */
 export interface TryResult {
@@ -103,6 +113,8 @@ export interface TryResult {
   readonly worstLagMs: number | null;
   readonly withoutServiceMs: number;
   readonly failedWrites: number;
+  /** The five metrics above for the whole incident. Tables, verdicts and incident reports show these. */
+  readonly sinceIncident: MetricsSinceIncident;
   /** The measurements that stay worse after the recovery than in the run without the incident. */
   readonly remaining: readonly RemainingEffect[];
   /** The ids of the checks that the remedy's run violates, including before the remedy starts. */
@@ -122,37 +134,6 @@ export interface TryResult {
   readonly curve: readonly (number | null)[];
 }
 
-/** The course of an incident in the run without a remedy. Times count from the run's start; null means that it never happened. */
-export interface IncidentHistory {
-  /** When the first fault strikes. */
-  readonly fromMs: number;
-  /** All processes. One is affected if it is down when the remedies start, or if its own or its link's fault has caused a wait. */
-  readonly servers: readonly {
-    readonly id: ProcessId;
-    readonly zone: ZoneId;
-    readonly isAffected: boolean;
-  }[];
-  /** The first wait of each kind, with the time at which it was noticed. */
-  readonly causes: readonly { readonly atMs: number; readonly says: WaitStatement }[];
-  readonly servedAgainMs: number | null;
-  /** When lag, latency and throughput were back to normal. Equals `fromMs` if they were never abnormal. */
-  readonly usualAgainMs: number | null;
-  /** True if all is normal when the run ends, but has not been so for long enough to count as a recovery. */
-  readonly isRecoveryUnconfirmed: boolean;
-  readonly wholeAgainMs: number | null;
-  readonly withoutServiceMs: number;
-  readonly failedWrites: number;
-  /** The times of the points of the curves in `writes` and `lags`. */
-  readonly timesMs: readonly number[];
-  readonly writes: WorstAndCurve;
-  readonly lags: readonly (WorstAndCurve & { readonly id: string })[];
-}
-
-interface WorstAndCurve {
-  readonly worstMs: number | null;
-  readonly curve: readonly (number | null)[];
-}
-
 /** Why a mitigation ranks below a slower one. */
 export type OutrankReason =
   | 'stops-server'
@@ -162,9 +143,12 @@ export type OutrankReason =
   | 'side-effects';
 
 export interface TriesReport {
-  readonly history: IncidentHistory;
+  /** When the incident starts, which is the origin of `sinceIncident`. It equals `atMs` if no command is part of the incident. */
+  readonly incidentAtMs: number;
   readonly atMs: number;
   readonly untilMs: number;
+  /** True if the run without a mitigation looks healthy at its end, but has not been so for long enough to count as recovered. */
+  readonly isWaitingUnconfirmed: boolean;
   /**
    * What the curves show. If no mitigation speeds up the recovery itself, it is `repair`, the under-replicated Regions, or `scale-in`, the
    * stores that are stuck in the Offline state.
@@ -215,7 +199,7 @@ export interface TriesProgress {
 /** What `raftide tries --json` prints. */
 export interface TriesComparison extends Pick<
   TriesReport,
-  'atMs' | 'untilMs' | 'best' | 'illWithoutIncident' | 'search'
+  'incidentAtMs' | 'atMs' | 'untilMs' | 'best' | 'illWithoutIncident' | 'search'
 > {
   /** False if any remedy's run, or the run without one, violates a check or was stopped by the memory budget. */
   readonly ok: boolean;

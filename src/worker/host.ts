@@ -47,6 +47,9 @@ import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts
 import type { Comparison, BranchPoint } from '../engine/tries/index.ts';
 import type { TriesProgress, TriesReport } from '../model/tries.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
+import type { InvestigatedRun } from '../engine/postmortem/index.ts';
+import type { Postmortem } from '../model/postmortem.ts';
+import type { PostmortemRequest } from '../scenario/write-up/source.ts';
 import type { MessageFlowRecorder } from '../engine/flow/index.ts';
 import type { MessageFlow, MessageFlowSpec } from '../model/flow.ts';
 import type { ForkExplanation, PreventingRuleResult } from '../model/fork.ts';
@@ -91,6 +94,7 @@ function noWork() {
     ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
     branchPoints: new LastComputationCache<Result<BranchPoint>>(),
     tries: new LastComputationCache<ReturnType<Comparison['run']>>(),
+    postmortems: new LastComputationCache<Search<Result<InvestigatedRun>>>(),
     comparisons: new LastComputationCache<Result<PairedRunComparison>>(),
   };
 }
@@ -268,6 +272,20 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       }
       if (performance.now() >= deadlineMs) return unfinished(step.value);
     }
+  }
+
+  async postmortem(
+    request: PostmortemRequest,
+    budgetMs: number,
+  ): Promise<Slice<Result<Postmortem | null>, number>> {
+    const { investigate } = await import('../engine/postmortem/index.ts');
+    const search = this.work.postmortems.get(null, request, () => ({
+      work: investigate(request),
+      state: unfinished(0),
+    }));
+    const slice = goOn(search, budgetMs);
+    if (!slice.done) return slice;
+    return finished(slice.value.ok ? ok(slice.value.value.postmortem) : slice.value);
   }
 
   async followWrite(

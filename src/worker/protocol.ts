@@ -30,6 +30,7 @@ import type {
   RaftMessageContent,
   RaftMessageRow,
 } from '../model/journal.ts';
+import type { Postmortem } from '../model/postmortem.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { Report } from '../model/report.ts';
 import type { MessageFlow, MessageFlowSpec } from '../model/flow.ts';
@@ -45,6 +46,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
+import type { PostmortemRequest } from '../scenario/write-up/source.ts';
 import type { TxnTimeline } from '../model/txn-timeline.ts';
 import type { ViolationToExplain } from '../engine/fork/index.ts';
 import type { ForkExplanation, PreventingRuleResult } from '../model/fork.ts';
@@ -197,6 +199,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>>;
   /** Returns the Timeline's tracks for a time range. */
   tracks(query: TracksQuery): Promise<Tracks>;
+  /** Plays a run from its start, independently of the loaded run, for its incident report; null if it has no incident. Its progress is the fraction done. */
+  postmortem(request: PostmortemRequest, budgetMs: number): Promise<Slice<Result<Postmortem | null>, number>>;
   /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatMapWindow>;
   /**
@@ -292,6 +296,7 @@ export type SpareEngine = Pick<
   | 'findFork'
   | 'findRule'
   | 'tries'
+  | 'postmortem'
   | 'huntJob'
   | 'layoutJob'
   | 'pointJob'

@@ -126,7 +126,7 @@ test('an index build is the incident, and the verdict says when it will end', as
   expect(report.incident.commands).toEqual(scenario.commands);
   // Four million rows take 40 s at 10 µs each, and the statement reaches the database about a second after it is issued.
   expect(Number(/without intervention after about ([\d.]+) s/.exec(report.verdict)?.[1])).toBeCloseTo(
-    36,
+    41,
     -0.5,
   );
 });

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { lastIndexWhere } from '../../base/bisect.ts';
-import { haveSameRoot, blocksUntilUserActs, waitNeedsUserAction, rootCausesOf } from '../../model/cause.ts';
+import { haveSameRoot, blocksUntilUserActs, isFailureCause } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Disruption, DisruptionCause } from '../../model/disruption.ts';
 import type { LagPoint } from '../../model/journal.ts';
@@ -70,14 +70,10 @@ export class WaitCauseTrack {
 
   /** Records a cause of a wait that the sample at `now` has found. If the cause is new, its start is dated no earlier than `earliest`. */
   note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
-    const { says, chain, fault, sinceMs, endsAtMs } = cause;
+    const { says, chain, sinceMs, endsAtMs } = cause;
     const ongoingPeriods = this.causePeriods.splice(this.endingAfter(previous - 1));
     const samePeriod = ongoingPeriods.find((hold) => haveSameRoot(hold, cause));
     const from = samePeriod?.from ?? Math.min(now, Math.max(earliest, Math.round(sinceMs * US_PER_MS)));
-    const isFailure =
-      fault !== null ||
-      waitNeedsUserAction(cause) ||
-      rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
     const blocksSince = blocksUntilUserActs(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
     const blocked = samePeriod?.blocked ?? [];
@@ -88,7 +84,7 @@ export class WaitCauseTrack {
       says,
       chain,
       from,
-      isFailure,
+      isFailure: isFailureCause(cause),
       blocksSince,
       blocksUntil,
       blocked,

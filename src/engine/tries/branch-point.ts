@@ -59,7 +59,7 @@ export class BranchPoint {
 
   private constructor(
     readonly start: RecordedRun,
-    private readonly request: BranchPointRequest,
+    readonly request: BranchPointRequest,
   ) {
     const { scenario, at, toggled } = request;
     this.at = at;
@@ -82,7 +82,6 @@ export class BranchPoint {
     if (this.beforeIncident === null) {
       if (this.incidentAt > 0) yield* start.playTo(this.incidentAt - 1);
       this.beforeIncident = start.fork(start.run.scenario);
-      start.watchCauses();
     }
     const stepUs = Math.floor(start.run.watch.thresholds.electionUs / WAIT_SAMPLES);
     for (; this.samplesLeft >= 0; this.samplesLeft--) {

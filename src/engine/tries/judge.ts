@@ -1,8 +1,9 @@
 import { CHANGEFEED_ACTIONS } from '../../model/actions/changefeeds.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
-import type { IncidentHistory, Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
+import type { MetricsSinceIncident, Price, SearchCounts, TriesReport, TryResult } from '../../model/tries.ts';
 import { cdcSystemOf, isMissingCommand } from '../../scenario/actions/missing-command.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { incidentStartOf } from '../../scenario/document/incident.ts';
 import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import type { World } from '../../sim/world.ts';
 import { maxIgnoringNulls } from '../figures/age-log.ts';
@@ -17,7 +18,6 @@ import {
 import { curveOf, curveTimes } from './curves.ts';
 import { causesOf, changefeedsLostToGc, expectedEndMsOf, lastingWaitsOf } from './diagnosis.ts';
 import type { BranchPoint } from './branch-point.ts';
-import { historyOf } from './history.ts';
 import type { PlayedTry } from './played-try.ts';
 import { pricesOf } from './prices.ts';
 import { canBeBeaten, forceOf, isAhead, isMild, losesTo, rankTries, whyOutranked } from './rank.ts';
@@ -42,7 +42,8 @@ export class TriesJudge {
   readonly nothing: JudgedTry;
   private readonly criteria: RecoveryCriteria;
   private readonly violatedBefore: readonly string[];
-  private readonly history: IncidentHistory;
+  /** When the incident starts. It is later than the mitigations if they are meant to prevent it. */
+  private readonly incidentAt: SimTime;
 
   constructor(
     private readonly branchPoint: BranchPoint,
@@ -53,8 +54,8 @@ export class TriesJudge {
     this.electionMs = branchPoint.start.run.watch.thresholds.electionUs / US_PER_MS;
     this.criteria = reference.criteriaFor(untouched.samples);
     this.violatedBefore = branchPoint.start.outcome().safety.violated;
-    const from = branchPoint.incidentAt - LEAD_ELECTIONS * this.criteria.electionUs;
-    this.history = historyOf(branchPoint, untouched, this.criteria, curveTimes(from, until));
+    const { scenario, toggled, at } = branchPoint.request;
+    this.incidentAt = incidentStartOf(scenario, toggled, until) ?? at;
     this.nothing = this.judged(untouched);
   }
 
@@ -200,6 +201,7 @@ export class TriesJudge {
       worstLagMs: each.worstLagMs,
       withoutServiceMs: each.withoutServiceMs,
       failedWrites: each.failedWrites,
+      sinceIncident: this.sinceIncident(each),
       remaining: each.recoveredAfterMs === null ? [] : each.remaining,
       violated: each.end.violated,
       stoppedAtMs: each.stoppedAtMs,
@@ -218,7 +220,8 @@ export class TriesJudge {
       tries,
       best,
       helpsInPart,
-      history: this.history,
+      incidentAtMs: this.incidentAt / US_PER_MS,
+      isWaitingUnconfirmed: nothing.isUnconfirmed,
       illWithoutIncident: this.reference.ill,
       leftOut: criteria.leftOut,
       search,
@@ -236,6 +239,34 @@ export class TriesJudge {
           ? []
           : causesOf(branchPoint, nothing),
       lasting: lastingWaitsOf(nothing, helpsInPart ? [first] : gentle),
+    };
+  }
+
+  /** Extends a mitigation's metrics back to the start of the incident, through the past that all mitigations share. */
+  private sinceIncident(each: JudgedTry): MetricsSinceIncident {
+    const { at, start } = this.branchPoint;
+    const { run, meter } = start;
+    const [from, to] = [Math.min(this.incidentAt, run.world.now), run.world.now];
+    const before = computeFigures(meter.stretch(run, from, to));
+    const lagsBefore = [...meter.changefeeds, ...meter.views].map(
+      ([id, log]) => [id, log.worst(from, to)] as const,
+    );
+    const lagBeforeUs = this.worstJudged(new Map(lagsBefore));
+    // A time of 0 means that the trouble was over before the mitigation started, or that there was none.
+    const shifted = (afterMs: number | null, earlierEnd: () => SimTime) => {
+      if (afterMs === null) return null;
+      const end = afterMs > 0 ? at + Math.round(afterMs * US_PER_MS) : earlierEnd();
+      return Math.max(0, end - this.incidentAt) / US_PER_MS;
+    };
+    return {
+      recoveredAfterMs: shifted(
+        each.recoveredAfterMs,
+        () => recoveredAt(each.samples, from, each.isAtRest, this.criteria) ?? at,
+      ),
+      wholeAfterMs: shifted(each.wholeAfterMs, () => run.watch.shortages.at(-1)?.until ?? 0),
+      worstLagMs: maxIgnoringNulls([each.worstLagMs, lagBeforeUs && lagBeforeUs / US_PER_MS]),
+      withoutServiceMs: (before.withoutServiceMs ?? 0) + each.withoutServiceMs,
+      failedWrites: (before.failedWrites ?? 0) + each.failedWrites,
     };
   }
 

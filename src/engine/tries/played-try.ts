@@ -1,4 +1,4 @@
-import { currentWaitsOf, waitNeedsUserAction } from '../../model/cause.ts';
+import { currentWaitsOf, waitNeedsUserAction, type WaiterWithCause } from '../../model/cause.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
@@ -10,7 +10,7 @@ import { CauseSearchContext } from '../causes/search-context.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { pdOf } from '../servers/pd.ts';
 import { endStateOf, type EndState } from './prices.ts';
-import type { NoticedWait, RecordedRun } from './recorded-run.ts';
+import type { RecordedRun } from './recorded-run.ts';
 import type { Reference } from './reference.ts';
 
 /** What is kept of the simulation of one remedy once it has ended, so that the run itself can be freed. */
@@ -29,7 +29,7 @@ export interface PlayedTry extends Pick<
   readonly worstLagsMs: ReadonlyMap<string, number | null>;
   readonly outcome: Outcome;
   /** For each root cause, the first wait that was noticed after the remedy started. */
-  readonly waits: readonly NoticedWait[];
+  readonly waits: readonly WaiterWithCause[];
   /** True if the remedy's run ends with a wait that only an operator can resolve. */
   readonly needsAction: boolean;
   /** The faults that are in force at the end, and the servers that are down or frozen. */

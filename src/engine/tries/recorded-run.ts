@@ -5,15 +5,12 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { RunAnalysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/check-runner.ts';
+import type { CauseSearchContext } from '../causes/search-context.ts';
 import { RunMeter } from '../figures/meter.ts';
 import { HealthLog } from '../outcome/health.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import { ReadsMeter } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
-
-export interface NoticedWait extends WaiterWithCause {
-  readonly atMs: number;
-}
 
 /** A run together with its checks, meter and health samples, so that all four can be copied at once. */
 export class RecordedRun {
@@ -25,10 +22,10 @@ export class RecordedRun {
   /** Measures the read workloads since `watchClosely` was called; null before that, or if the scenario has none. */
   reads: ReadsMeter | null = null;
   /**
-   * The waits seen since `watchCauses` or `watchClosely` was called. Only the first is kept of those that have the same root cause and the
+   * The waits seen since `watchClosely` was called. Only the first is kept of those that have the same root cause and the
    * same kind of waiter, such as writes or a changefeed.
    */
-  readonly waits: NoticedWait[] = [];
+  readonly waits: WaiterWithCause[] = [];
 
   constructor(
     readonly run: Run,
@@ -71,20 +68,8 @@ export class RecordedRun {
     run.onSampled = () => this.health.sample(run, () => this.outcomeWithWaitsNoted());
   }
 
-  /** Starts to add the current waits to `waits` twice per election timeout, without storing them in the health samples. */
-  watchCauses(): void {
-    const { run } = this;
-    let dueAt = 0;
-    run.onSampled = () => {
-      this.health.sample(run);
-      if (run.world.now < dueAt) return;
-      dueAt = run.world.now + run.watch.thresholds.electionUs / 2;
-      this.outcomeWithWaitsNoted();
-    };
-  }
-
-  outcome(): Outcome {
-    return outcomeOf(this.run, this.analysis.checkResults(this.run.world.now)).outcome;
+  outcome(ctx?: CauseSearchContext): Outcome {
+    return outcomeOf(this.run, this.analysis.checkResults(this.run.world.now), ctx).outcome;
   }
 
   /** Plays up to `until`, and yields the run's time every few queue items. */
@@ -97,7 +82,7 @@ export class RecordedRun {
     const isKnown = ({ what, cause }: WaiterWithCause) =>
       this.waits.some((each) => each.what[0] === what[0] && haveSameRoot(each.cause, cause));
     for (const wait of currentWaitsOf(outcome))
-      if (this.waits.length < WAITS_MAX && !isKnown(wait)) this.waits.push({ ...wait, atMs: outcome.atMs });
+      if (this.waits.length < WAITS_MAX && !isKnown(wait)) this.waits.push(wait);
     return outcome;
   }
 }

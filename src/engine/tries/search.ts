@@ -134,12 +134,19 @@ class Search {
         : useful.filter(({ barred }) => barred === null).slice(0, PARTIAL_CURES_SHOWN)),
     ]);
     const remedies = [...shown].filter(isNew).slice(0, TRIES_MAX + 1 - this.given.length);
-    const weaker = useful.filter((each) => isNew(each) && !remedies.includes(each)).length;
-    const listed = [...this.results.values()].filter(
-      (each) => each && (remedies.includes(each) || !isNew(each)),
-    );
+    const unlisted = plans.filter((plan) => {
+      const result = this.results.get(plan) ?? null;
+      return result === null || (isNew(result) && !remedies.includes(result));
+    });
+    const weakerTries = useful
+      .filter((each) => isNew(each) && !remedies.includes(each))
+      .map(({ commands }) => commands);
+    const inVainTries = unlisted.filter((plan) => !this.helps(plan)).map((plan) => this.commandsOf(plan));
     const untried = this.singles.filter((plan) => !this.results.has(plan)).length;
-    return { remedies, counts: { weaker, inVain: plans.length - listed.length - weaker, untried } };
+    return {
+      remedies,
+      counts: { weaker: weakerTries.length, inVain: inVainTries.length, untried, weakerTries, inVainTries },
+    };
   }
 
   private *playAll(plans: readonly Plan[], only?: 'if they can win' | 'if they recover'): Work<void> {

@@ -6,10 +6,10 @@ import {
   type TriesReport,
   type TryResult,
 } from '../tries.ts';
+import { formatTimeToMs, US_PER_MS } from '../time.ts';
 import { countWithNoun, formatRoundedMs, kilobytes } from './amounts.ts';
 import type { Statement } from './index.ts';
 import { runbookWordsEn } from './runbook.ts';
-import { writeUpWordsEn } from './write-up.ts';
 
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
@@ -23,6 +23,7 @@ const LISTED_MAX = 3;
 export const triesWordsEn = {
   nothing: 'Do nothing',
   quote: (name: string) => `“${name}”`,
+  then: (names: readonly string[]) => names.join(', then '),
   sentences: (parts: readonly string[]) => parts.join(' '),
   shortList: (parts: readonly string[]) =>
     parts.slice(0, LISTED_MAX).join('; ') +
@@ -92,11 +93,17 @@ export const triesWordsEn = {
   wouldHelp: (name: string, system: string) => `${name} would help, but ${system} has no such command.`,
   searched: ({ weaker, inVain, untried }: SearchCounts) => [
     ...(weaker > 0 ? [`${countWithNoun(weaker, 'other mitigation')} would help less.`] : []),
-    ...(inVain > 0 ? [`${countWithNoun(inVain, 'other mitigation')} had no effect.`] : []),
+    ...(inVain > 0 ? [`${countWithNoun(inVain, 'other mitigation')} did not help.`] : []),
     ...(untried > 0
       ? [`${untried} less likely ${untried === 1 ? 'mitigation was' : 'mitigations were'} not tested.`]
       : []),
   ],
+  unlisted: {
+    weaker: (names: readonly string[]) => `Helped less: ${names.join('; ')}.`,
+    inVain: (names: readonly string[]) => `Did not help: ${names.join('; ')}.`,
+  },
+  origin: (incidentAt: string, delayMs: number) =>
+    `Times count from the start of the incident, at ${incidentAt}. The mitigations start ${delayMs === 0 ? 'at the same time' : `${formatRoundedMs(Math.abs(delayMs))} ${delayMs > 0 ? 'later' : 'earlier'}`}.`,
   barred: {
     'last-resort': (_system: string) => 'a last resort',
     'sheds-load': (_system: string) => 'not recommended',
@@ -111,7 +118,6 @@ export const triesWordsEn = {
     'scale-in': 'Offline stores',
   },
   runbook: runbookWordsEn,
-  writeUp: writeUpWordsEn,
   isFree: 'The model shows no side effects.',
   modelLeavesOut: (costs: readonly string[]) => `The model does not include ${listed(costs)}.`,
   costs: (parts: readonly string[]) => `Side effects: ${parts.join('; ')}.`,
@@ -250,6 +256,27 @@ export function describeTries(
   ]);
 }
 
+/** Returns the sentences that say what the times in a comparison of mitigations count from. */
+export function describeOrigin({ incidentAtMs, atMs }: TriesReport, words: TriesWords): string {
+  return words.origin(formatTimeToMs(incidentAtMs * US_PER_MS), atMs - incidentAtMs);
+}
+
+/** Returns the sentences that name the mitigations that a search has simulated, but that its table leaves out. */
+export function describeUnlisted(
+  { weakerTries, inVainTries }: SearchCounts,
+  nameOf: (commands: TryResult['commands']) => string,
+  { unlisted }: TriesWords,
+): string[] {
+  return [
+    ...(weakerTries.length === 0 ? [] : [unlisted.weaker(weakerTries.map(nameOf))]),
+    ...(inVainTries.length === 0 ? [] : [unlisted.inVain(inVainTries.map(nameOf))]),
+  ];
+}
+
+const recoveryMsOf = ({ sinceIncident }: TryResult) => sinceIncident.recoveredAfterMs ?? 0;
+const repairMsOf = ({ sinceIncident }: TryResult) => sinceIncident.wholeAfterMs ?? 0;
+const simulatedMsOf = ({ untilMs, incidentAtMs }: TriesReport) => untilMs - incidentAtMs;
+
 type Tell = (statement: Statement) => string;
 
 /** Returns the sentences on an incident's causes that the verdict does not already contain; '' if the run is healthy. */
@@ -284,7 +311,7 @@ function neededOf(report: TriesReport, words: TriesWords, tell: Tell): string[] 
 function outrankedOf({ report: { outranked, tries }, words, nameOf }: Verdict): string[] {
   const loser = tries.find(({ index }) => index === outranked?.index);
   if (outranked === null || loser === undefined) return [];
-  return [words.outranked(nameOf(loser), loser.recoveredAfterMs ?? 0, words.outrankedBecause[outranked.why])];
+  return [words.outranked(nameOf(loser), recoveryMsOf(loser), words.outrankedBecause[outranked.why])];
 }
 
 /** Returns the sentences on remedies that would outrank the winner but are barred from winning. */
@@ -318,34 +345,35 @@ function caveatsOf({ report, untouched, words, nameOf }: Verdict): string[] {
 
 function repairOf(verdict: Verdict): string[] {
   const { report, untouched, winner, words, nameOf } = verdict;
-  const waitMs = untouched.recoveredAfterMs ?? 0;
+  const waitMs = recoveryMsOf(untouched);
   const isAhead = winner.wholeAfterMs !== null && !report.tries.slice(0, report.best).includes(untouched);
   const isScaleIn = report.plotted === 'scale-in';
   const endsWith = isScaleIn ? words.scaleInEndsWith : words.wholeWith;
   const staysBroken = isScaleIn
     ? words.staysOffline(report.stuckStores)
-    : words.staysShort(report.untilMs - report.atMs);
+    : words.staysShort(simulatedMsOf(report));
   return [
-    waitMs === 0 ? words.noWait : words.waitingKeepsUp(waitMs),
-    ...(isAhead ? [endsWith(nameOf(winner), winner.wholeAfterMs), ...costsOf(verdict)] : []),
-    untouched.wholeAfterMs === null ? staysBroken : words.wholeAlone(untouched.wholeAfterMs),
+    untouched.recoveredAfterMs === 0 ? words.noWait : words.waitingKeepsUp(waitMs),
+    ...(isAhead ? [endsWith(nameOf(winner), repairMsOf(winner)), ...costsOf(verdict)] : []),
+    untouched.wholeAfterMs === null ? staysBroken : words.wholeAlone(repairMsOf(untouched)),
   ];
 }
 
 function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
   const { report, untouched, winner, words, nameOf } = verdict;
-  const { tries, best, atMs, untilMs } = report;
-  const waitMs = untouched.recoveredAfterMs;
+  const { tries, best, incidentAtMs } = report;
+  const waitMs = untouched.sinceIncident.recoveredAfterMs;
   const leaders = tries.slice(0, best);
   const remaining = remainingOf(untouched, words);
   const remains = remaining.length > 0 ? [words.remains(remaining)] : [];
-  if (waitMs === 0) {
+  if (untouched.recoveredAfterMs === 0) {
     if (!hasCaveats && remains.length === 0 && report.repairObstacle === null) return [words.stays];
     const cure = leaders.includes(untouched) ? [] : [words.speedsUp(nameOf(winner)), ...costsOf(verdict)];
     return [words.noWait, ...remains, ...cure];
   }
-  const lasts = isWhole(untouched) ? [words.lasts(untilMs - atMs, report.history.isRecoveryUnconfirmed)] : [];
-  const expected = report.expectedEndMs === null ? [] : [words.endsByItself(report.expectedEndMs - atMs)];
+  const lasts = isWhole(untouched) ? [words.lasts(simulatedMsOf(report), report.isWaitingUnconfirmed)] : [];
+  const expected =
+    report.expectedEndMs === null ? [] : [words.endsByItself(report.expectedEndMs - incidentAtMs)];
   const waiting = waitMs === null ? [...lasts, ...expected] : [words.heals(waitMs), ...remains];
   if (tries.length === 1 && (report.search?.inVain ?? 0) === 0) return waiting;
   if (winner.recoveredAfterMs === null) return [...noCureOf(verdict), ...expected];
@@ -353,9 +381,7 @@ function recoveryOf(verdict: Verdict, hasCaveats: boolean): string[] {
     return [best === 1 ? words.waitingWins(waitMs) : words.waitingTies(waitMs), ...remains];
   const names = leaders.map(nameOf);
   const first =
-    best === 1
-      ? words.best(nameOf(winner), winner.recoveredAfterMs)
-      : words.tie(names, winner.recoveredAfterMs);
+    best === 1 ? words.best(nameOf(winner), recoveryMsOf(winner)) : words.tie(names, recoveryMsOf(winner));
   return [first, ...costsOf(verdict), ...waiting];
 }
 
@@ -364,16 +390,12 @@ function isWhole({ stoppedAtMs }: TryResult): boolean {
   return stoppedAtMs === null;
 }
 
-function noCureOf({
-  report: { tries, atMs, untilMs, helpsInPart, unconfirmed },
-  winner,
-  words,
-  nameOf,
-}: Verdict): string[] {
+function noCureOf({ report, winner, words, nameOf }: Verdict): string[] {
+  const { tries, helpsInPart, unconfirmed } = report;
   if (unconfirmed !== null) return [words.unconfirmed(nameOf(winner))];
   const hasBarredCure = tries.some(({ recoveredAfterMs }) => recoveredAfterMs !== null);
   return [
-    ...(tries.every(isWhole) ? [words[hasBarredCure ? 'noneFit' : 'noneHelps'](untilMs - atMs)] : []),
+    ...(tries.every(isWhole) ? [words[hasBarredCure ? 'noneFit' : 'noneHelps'](simulatedMsOf(report))] : []),
     ...(helpsInPart ? [words.inPart(nameOf(winner))] : []),
   ];
 }
@@ -401,7 +423,7 @@ function costsOf({ winner, untouched, words }: Verdict): string[] {
 }
 
 function hasShortage(report: TriesReport | null): boolean {
-  return report?.tries.some(({ wholeAfterMs }) => wholeAfterMs !== 0) === true;
+  return report?.tries.some(({ sinceIncident }) => sinceIncident.wholeAfterMs !== 0) === true;
 }
 
 /** Returns the column headings of the table of remedies. The repair time is included only if a Region lacked a replica in some run. */
@@ -419,9 +441,8 @@ export function cellsOfTry(
   words: TriesWords,
   tell: (why: NonNullable<TryResult['notCarriedOut']>) => string,
 ): string[] {
-  const { recoveredAfterMs, worstLagMs, withoutServiceMs, failedWrites, prices, notCarriedOut, isWorse } =
-    result;
-  const { violated, stoppedAtMs } = result;
+  const { recoveredAfterMs, worstLagMs, withoutServiceMs, failedWrites } = result.sinceIncident;
+  const { prices, notCarriedOut, isWorse, violated, stoppedAtMs } = result;
   const remarks = [
     ...(notCarriedOut === null ? [] : [words.notCarriedOut(tell(notCarriedOut))]),
     ...(result.barred === null ? [] : [words.barred[result.barred](report.cdcSystem)]),
@@ -443,7 +464,7 @@ export function cellsOfTry(
   ];
 }
 
-function wholeText({ wholeAfterMs }: TryResult, words: TriesWords): string {
+function wholeText({ sinceIncident: { wholeAfterMs } }: TryResult, words: TriesWords): string {
   if (wholeAfterMs === 0) return '—';
   return wholeAfterMs === null ? words.never : formatRoundedMs(wholeAfterMs);
 }

@@ -14,6 +14,11 @@ export function inverseAction(action: Action): Action | null {
   return null;
 }
 
+/** True if a command is the inverse of `fault`. */
+export function undoes({ at: _at, ...action }: Action & { readonly at: SimTime }, fault: Action): boolean {
+  return isDeepEqual(inverseAction(fault), action);
+}
+
 /** True if `stop` ends a process, and `start` starts it again. */
 export function isRestartOf(stop: Action, start: Action): boolean {
   const inverse = inverseAction(stop);
@@ -39,6 +44,16 @@ export function isBetweenFlaps(
   return past
     .slice(past.indexOf(last))
     .some(({ at: _at, ...later }) => isDeepEqual(inverseAction(last), later));
+}
+
+const HARMFUL_ACTIONS = [
+  ...['fault', 'pause', 'loseDisk', 'killAz', 'disaster', 'hotRegion', 'setLoad'],
+  ...['slowView', 'failActor', 'failUpload', 'failCommit'],
+];
+
+/** True for an action that an incident has only to harm the cluster. Whether stopping a server does depends on the situation. */
+export function isAlwaysFault(action: Action): boolean {
+  return HARMFUL_ACTIONS.includes(action.do) || 'message' in action;
 }
 
 export const REPAIR_ACTIONS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];

@@ -1,5 +1,6 @@
 import type { ActionKind } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
+import { isAlwaysFault } from '../actions/inverse.ts';
 import { absentCommandPredicate } from './commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { isImportedState } from './imported-state.ts';
@@ -22,6 +23,8 @@ const ROUTINE: ReadonlySet<ActionKind> = new Set([
   ...(['continueRun', 'reroll', 'expectRecovery'] as const),
 ]);
 
+const STOPS: readonly ActionKind[] = ['kill', 'terminate', 'pauseChangefeed', 'rollingRestart'];
+
 function isRoutine(command: ScenarioCommand, { cluster }: ScenarioDoc): boolean {
   // A raised load counts as an incident, since a reference that is overloaded too would make the overload look usual.
   if (command.do === 'setLoad') return command.times <= 1;
@@ -32,6 +35,20 @@ function isRoutine(command: ScenarioCommand, { cluster }: ScenarioDoc): boolean 
 export function incidentCommandsOf(scenario: ScenarioDoc, toggled: Commands = []): Commands {
   const isAsSuggested = absentCommandPredicate(toggled);
   return scenario.commands.filter((command) => isRoutine(command, scenario) !== isAsSuggested(command));
+}
+
+/**
+ * Returns the time from which incident reports and the table of mitigations count: that of the first fault up to `until`. Without a fault,
+ * it is that of the incident's first command, and null if there is none.
+ */
+export function incidentStartOf(
+  scenario: ScenarioDoc,
+  toggled: Commands | undefined,
+  until: SimTime,
+): SimTime | null {
+  const commands = incidentCommandsOf(scenario, toggled).filter(({ at }) => at <= until);
+  const fault = commands.find((each) => isAlwaysFault(each) || STOPS.includes(each.do));
+  return (fault ?? commands[0])?.at ?? null;
 }
 
 /**

@@ -1,12 +1,8 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { inverseAction, isBetweenFlaps, isRestartOf, isSameFault } from '../actions/inverse.ts';
+import { isAlwaysFault, isBetweenFlaps, isRestartOf, isSameFault, undoes } from '../actions/inverse.ts';
 import { authorsOf, type AuthoredDocument } from './authorship.ts';
 import type { ScenarioCommand } from './document.ts';
 import { incidentCommandsOf } from './incident.ts';
-
-/** The actions that only ever harm a cluster. Whether a stop or a pause does depends on the situation. */
-const FAULTS = ['fault', 'loseDisk', 'killAz', 'disaster', 'slowView', 'hotRegion', 'setLoad'];
 
 /**
  * Returns the commands with which a scenario's script responds to its own incident after `at`. A comparison of mitigations leaves them out,
@@ -42,12 +38,8 @@ export function laterFixesOf(authored: AuthoredDocument, at: SimTime): ScenarioC
 
 /** True if a command is a further fault. A stop that is followed by a restart is an operator's attempt instead, unless it is a crash loop. */
 function isLaterFault(command: ScenarioCommand, incident: readonly ScenarioCommand[]): boolean {
-  if (FAULTS.includes(command.do) || command.do === 'pause' || 'message' in command) return true;
+  if (isAlwaysFault(command)) return true;
   if (command.do !== 'kill') return false;
   const isRepeated = incident.some((other) => other.at < command.at && isSameFault(other, command));
   return isRepeated || !incident.some((other) => other.at >= command.at && isRestartOf(command, other));
-}
-
-function undoes({ at: _at, ...action }: ScenarioCommand, fault: ScenarioCommand): boolean {
-  return isDeepEqual(inverseAction(fault), action);
 }

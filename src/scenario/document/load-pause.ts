@@ -1,3 +1,4 @@
+import type { TimeRange } from '../../model/range.ts';
 import { type SimTime, US_PER_MS } from '../../model/time.ts';
 import { settleTimeUs } from './continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
@@ -19,4 +20,24 @@ export function loadPauseBetween(
     { at: from, do: 'setLoad', times: 0 },
     { at: resumeAt, do: 'setLoad', times: last?.times ?? 1 },
   ];
+}
+
+/** A wait that was skipped: a pause of the load that is as long as those of `loadPauseBetween`. */
+export interface SkippedWait extends TimeRange {
+  readonly commands: readonly [pause: ScenarioCommand, resume: ScenarioCommand];
+}
+
+export function skippedWaitsOf({
+  commands,
+  config,
+}: Pick<ScenarioDoc, 'commands' | 'config'>): SkippedWait[] {
+  const loads = commands.filter((command) => command.do === 'setLoad');
+  return loads.flatMap((pause, i) => {
+    const resume = loads[i + 1];
+    const isSkip =
+      pause.times === 0 &&
+      resume?.times === (loads[i - 1]?.times ?? 1) &&
+      resume.at - pause.at >= 1.5 * settleTimeUs(config) - US_PER_MS;
+    return isSkip ? { from: pause.at, to: resume.at, commands: [pause, resume] as const } : [];
+  });
 }

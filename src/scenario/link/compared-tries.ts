@@ -28,7 +28,7 @@ export async function comparisonOfTries(
   baseUrl: string,
   omitted: readonly ScenarioCommand[],
 ): Promise<TriesComparison> {
-  const { atMs, untilMs, best, illWithoutIncident, search } = report;
+  const { incidentAtMs, atMs, untilMs, best, illWithoutIncident, search } = report;
   const tell = (statement: Statement) => formatStatement(statement, english);
   const nameOf = (index: number) => typedNameOfTry(tries, index);
   const request = { scenario: incident.document, until: Math.round(untilMs * US_PER_MS) };
@@ -55,6 +55,7 @@ export async function comparisonOfTries(
   );
   return {
     ok: report.tries.every(({ violated, stoppedAtMs }) => violated.length === 0 && stoppedAtMs === null),
+    incidentAtMs,
     atMs,
     untilMs,
     best,

@@ -1,25 +1,25 @@
-/** One block of an incident's write-up, which `html.ts` and `markdown.ts` render. All strings are plain text. */
+/** One block of an incident report, which `html.ts` and `markdown.ts` render. Its texts are plain, without markup. */
 export type Block =
   | { readonly is: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
-  | { readonly is: 'paragraph' | 'code'; readonly text: string }
-  | { readonly is: 'list'; readonly items: readonly string[] }
+  | { readonly is: 'paragraph' | 'note'; readonly text: Text }
+  | { readonly is: 'code'; readonly text: string }
+  | { readonly is: 'list'; readonly items: readonly Text[] }
   | { readonly is: 'link'; readonly text: string; readonly url: string }
-  | { readonly is: 'zones'; readonly zones: readonly ZoneBox[] }
+  /** Only HTML has pictures, so their SVG is drawn on demand. */
   | {
-      readonly is: 'table';
-      readonly heads: readonly string[];
-      readonly rows: readonly TableRow[];
-      /** Says what the rows' sparklines show, where their names do not. */
-      readonly curves?: string;
-    };
+      readonly is: 'picture';
+      readonly caption: string;
+      readonly wide: () => string;
+      readonly narrow: () => string;
+    }
+  | { readonly is: 'table'; readonly heads: readonly string[]; readonly rows: readonly (readonly Text[])[] };
 
-export interface ZoneBox {
-  readonly name: string;
-  readonly servers: readonly { readonly name: string; readonly isAffected: boolean }[];
-}
+/** A line of text, parts of which may be bold or code. */
+export type Text = string | readonly (string | { readonly is: 'strong' | 'code'; readonly text: string })[];
 
-export interface TableRow {
-  readonly cells: readonly string[];
-  /** The row's sparkline: evenly spaced values from 0 to 1, with null for a gap. Only the HTML format draws it. */
-  readonly curve?: readonly (number | null)[];
+export const strong = (text: string) => ({ is: 'strong', text }) as const;
+export const code = (text: string) => ({ is: 'code', text }) as const;
+
+export function partsOf(text: Text): Exclude<Text, string> {
+  return typeof text === 'string' ? [text] : text;
 }

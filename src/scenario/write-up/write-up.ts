@@ -1,212 +1,233 @@
-import { US_PER_MS } from '../../model/time.ts';
-import type { IncidentHistory, TriesReport, TryResult } from '../../model/tries.ts';
-import { formatRoundedMs } from '../../model/words/amounts.ts';
-import type { Statement } from '../../model/words/index.ts';
-import { cellsOfTry, columnsOfTries, describeTries, type TriesWords } from '../../model/words/tries.ts';
-import { runbookOf, runbookText } from '../actions/runbook.ts';
-import { isContinueRunCommand } from '../document/continuation.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
-import { incidentCommandsOf } from '../document/incident.ts';
-import { isTestWrite } from '../document/test-write.ts';
+import { must } from '../../base/assert.ts';
+import type { Incident, Postmortem, Step } from '../../model/postmortem.ts';
+import { RELEASE_NAME } from '../../model/release.ts';
+import { formatTimeToMs } from '../../model/time.ts';
+import { isImportedScenario } from '../document/imported.ts';
 import { timersReport } from '../document/timers.ts';
-import type { TriesRequest } from '../document/tries.ts';
-import type { Block } from './blocks.ts';
+import { alternativeBlocksOf } from './alternatives.ts';
+import { strong, type Block, type Text } from './blocks.ts';
+import { detectionBlocksOf } from './detection.ts';
 import { blocksAsHtml } from './html.ts';
+import { briefImpactOf, dataItemOf, dataLossOf, impactItemsOf } from './impact.ts';
 import { blocksAsMarkdown } from './markdown.ts';
+import { followUpTextsOf, mitigationBlocksOf, resolutionOf } from './mitigation.ts';
+import { capitalized, Phrases } from './phrases.ts';
+import { briefCausesOf, causeBlocksOf } from './root-cause.ts';
+import type { WriteUpFormat, WriteUpSource } from './source.ts';
+import { timelineBlocksOf } from './timeline.ts';
 
-/** The formats in which an incident's write-up for a postmortem can be saved. */
+const TITLE_CAUSES_MAX = 3;
+/** The most follow-ups that the summary repeats. */
+const SUMMARY_FOLLOW_UPS_MAX = 4;
 
-export const WRITE_UP_FORMATS = ['html', 'markdown'] as const;
-export type WriteUpFormat = (typeof WRITE_UP_FORMATS)[number];
-
-/** The input of a write-up. The page and the command line each supply their own language and display names. */
-export interface WriteUpSource extends Pick<TriesRequest, 'scenario' | 'toggled'> {
-  readonly report: TriesReport;
-  readonly link: string | null;
-  readonly language: string;
-  readonly words: TriesWords;
-  readonly tell: (statement: Statement) => string;
-  readonly nameOfTry: (index: number) => string;
-  readonly nameOfCommand: (command: ScenarioCommand) => string;
-  readonly nameOfZone: (id: string) => string;
-  /** Replaces the ids of servers and zones in a text with their display names. */
-  readonly withNames: (text: string) => string;
-}
-
-type Curve = IncidentHistory['writes']['curve'];
-
-const COMMANDS_MAX = 30;
-
-const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
-
+/** Returns the incident report of a run, as the text of a file. */
 export function writeUpOf(source: WriteUpSource, format: WriteUpFormat): string {
-  const { link, words } = source;
+  const { postmortem, alternatives, link, language } = source;
+  const say = new Phrases(source);
+  const { headings } = say.words;
   const section = (text: string, blocks: readonly Block[]): Block[] =>
     blocks.length === 0 ? [] : [{ is: 'heading', level: 2, text }, ...blocks];
-  const { headings, limits, open } = words.writeUp;
+  const followUps = followUpTextsOf(postmortem, say);
   const blocks: Block[] = [
-    { is: 'heading', level: 1, text: titleOf(source) },
-    { is: 'paragraph', text: summaryOf(source) },
-    ...section(headings.cluster, clusterOf(source)),
-    ...section(headings.timeline, [timelineOf(source)]),
-    ...section(headings.impact, impactOf(source)),
-    ...section(headings.remedies, remediesOf(source)),
-    ...section(headings.limits, [{ is: 'list', items: limits }]),
-    ...(link === null ? [] : [{ is: 'link', text: open, url: link } as const]),
+    { is: 'heading', level: 1, text: titleOf(postmortem, say) },
+    { is: 'note', text: noticeOf(say) },
+    ...section(headings.summary, summaryOf(postmortem, followUps, say)),
+    ...section(headings.impact, impactOf(postmortem, say)),
+    ...section(headings.cause, rootCauseOf(postmortem, say)),
+    ...section(headings.detection, detectionBlocksOf(postmortem, say)),
+    ...section(headings.timeline, timelineBlocksOf(postmortem, say)),
+    ...section(
+      headings.mitigation,
+      perIncident(say, (incident) => mitigationBlocksOf(incident, say)),
+    ),
+    ...section(headings.followUps, [
+      followUps.length === 0
+        ? { is: 'paragraph', text: say.words.followUps.none }
+        : { is: 'list', items: followUps },
+    ]),
+    ...section(headings.alternatives, alternatives === null ? [] : alternativeBlocksOf(alternatives, say)),
+    ...section(headings.about, aboutOf(say)),
+    ...(link === null ? [] : [{ is: 'link', text: say.words.open, url: link } as const]),
   ];
-  return format === 'html' ? blocksAsHtml(blocks, source.language) : blocksAsMarkdown(blocks);
+  return format === 'html' ? blocksAsHtml(blocks, language.tag) : blocksAsMarkdown(blocks);
 }
 
-function titleOf({ scenario, toggled, report, words, nameOfCommand }: WriteUpSource): string {
-  const commands = incidentCommandsOf(scenario, toggled).filter(({ at }) => at <= report.untilMs * US_PER_MS);
-  const parts = [...scenario.rules.off.map(words.writeUp.ruleOff), ...commands.map(nameOfCommand)];
-  return parts.length === 0 ? words.writeUp.noIncident : words.writeUp.title(words.shortList(parts));
+/** Returns the blocks of each incident, under its own heading if the run has several. */
+function perIncident(say: Phrases, blocksOf: (incident: Incident) => readonly Block[]): Block[] {
+  const { incidents } = say.source.postmortem;
+  return incidents.flatMap((incident, i): readonly Block[] => {
+    const blocks = blocksOf(incident);
+    if (incidents.length === 1 || blocks.length === 0) return blocks;
+    return [{ is: 'heading', level: 3, text: say.words.incident(i + 1, say.time(incident.from)) }, ...blocks];
+  });
 }
 
-function summaryOf({ report: { history, untilMs, tries }, words }: WriteUpSource): string {
-  const { fromMs, usualAgainMs, withoutServiceMs, failedWrites, writes } = history;
-  const { writeUp } = words;
-  const course =
-    usualAgainMs === null
-      ? words.lasts(untilMs - fromMs, history.isRecoveryUnconfirmed)
-      : words.heals(usualAgainMs - fromMs);
-  const staysShort = tries.some(({ index, wholeAfterMs }) => index === 0 && wholeAfterMs === null);
-  const hasWrites = writes.worstMs !== null || failedWrites > 0;
-  return words.sentences([
-    usualAgainMs === fromMs ? words.noWait : course,
-    hasWrites ? writeUp.service(withoutServiceMs, failedWrites) : writeUp.noWrites,
-    ...(staysShort ? [writeUp.staysShort(untilMs - fromMs)] : []),
-    writeUp.timesCount,
+/** The title names the worst impact, and the faults that caused any. A fault that blocked nothing is named only if none did. */
+function titleOf({ incidents, data, followUps }: Postmortem, say: Phrases): string {
+  const words = say.words.title;
+  const lags = incidents.flatMap((incident) => incident.lags).filter(({ isElevated }) => isElevated);
+  const lagsOf = (kind: 'changefeed' | 'view') => {
+    const own = lags.filter((lag) => lag.kind === kind);
+    const subject = say.words.subjects(kind, [...new Set(own.map(({ id }) => id))]);
+    return (
+      own.length > 0 && words[own.every(({ stalls }) => stalls.length > 0) ? 'stalled' : 'lagged'](subject)
+    );
+  };
+  const effects = [
+    data.violations.length > 0 && words.violation,
+    data.lost + data.damage.length > 0 && words.dataLoss,
+    incidents.some(({ writes }) => writes.outage !== null)
+      ? words.outage
+      : incidents.some(({ writes }) => writes.isDegraded) && words.slowWrites,
+    incidents.some(({ readers }) => readers.length > 0) && words.readOutage,
+    lagsOf('changefeed'),
+    lagsOf('view'),
+    followUps.some(({ is }) => is === 'scale-in') && words.scaleIn,
+  ].filter((effect) => effect !== false);
+  const causes = incidents.flatMap((incident) => incident.causes);
+  const triggers = incidents.flatMap((incident) => incident.triggers);
+  const textsOf = (steps: readonly Step[]) => say.triggers(steps).map(({ text }) => text);
+  const blamed = causes.flatMap((cause) => {
+    if (cause.says[0] === 'cause.several') return say.cause(cause);
+    return textsOf(triggers.filter(({ command }) => command.at === cause.step?.command.at));
+  });
+  const rules = say.source.scenario.rules.off.map(say.words.happened.ruleOff);
+  const reasons =
+    rules.length > 0 && data.violations.length > 0
+      ? rules
+      : [blamed, textsOf(triggers), causes.map((cause) => say.cause(cause)), rules].find(
+          (each) => each.length > 0,
+        );
+  const fallback = incidents.some(({ shortage }) => shortage !== null) ? words.shortage : words.harmless;
+  return words.whole(
+    effects.length === 0 ? [fallback] : effects.slice(0, 2),
+    [...new Set(reasons)].slice(0, TITLE_CAUSES_MAX),
+  );
+}
+
+function noticeOf(say: Phrases): Text {
+  const { scenario, postmortem } = say.source;
+  const words = say.words.notice;
+  const text = say.sentences([
+    words.simulated,
+    timersReport(scenario).name !== 'production' && words.shortened,
+    words.origin(formatTimeToMs(postmortem.origin)),
   ]);
+  return [strong(words.label), ' ', text];
 }
 
-function clusterOf({ scenario, report, words, nameOfZone, withNames }: WriteUpSource): Block[] {
-  const { stores, splitKeys, replicas, captures } = scenario.cluster;
-  const { servers, lags } = report.history;
-  const text = words.writeUp.cluster({
-    stores: stores.length,
-    zones: new Set(stores.map(({ az }) => az)).size,
-    replicas,
-    regions: splitKeys.length + 1,
-    captures: captures.length,
-    seed: scenario.seed,
-    changefeeds: lags.filter(({ id }) => isChangefeedOf(scenario, id)).length,
-    isProduction: timersReport(scenario).name === 'production',
-    hasAffected: servers.some(({ isAffected }) => isAffected),
-  });
-  const zones = [...Map.groupBy(servers, ({ zone }) => zone)].map(([zone, own]) => ({
-    name: nameOfZone(zone),
-    servers: own.map(({ id, isAffected }) => ({ name: withNames(id), isAffected })),
-  }));
+function summaryOf(postmortem: Postmortem, followUps: readonly string[], say: Phrases): Block[] {
+  const { incidents, data } = postmortem;
+  const words = say.words.summary;
+  const rules = say.source.scenario.rules.off.map(say.words.happened.ruleOff);
+  const itemsOf = (incident: Incident): Text[] => {
+    const triggers = [
+      ...(incident === incidents[0] ? rules : []),
+      ...say.words.abridged(
+        say.triggers(incident.triggers).map(({ text, at }) => words.at(text, say.time(at))),
+      ),
+    ];
+    const causes = briefCausesOf(incident, say);
+    return [
+      ...(triggers.length === 0 ? [] : [say.labeled(words.trigger, capitalized(words.triggers(triggers)))]),
+      say.labeled(words.impact, briefImpactOf(incident, say)),
+      ...(causes === '' ? [] : [say.labeled(words.cause, causes)]),
+      ...(incident.recovery.is === 'unaffected'
+        ? []
+        : [say.labeled(words.resolution, resolutionOf(incident, say))]),
+    ];
+  };
+  const loss = dataLossOf({ ...data, violations: data.violations.slice(0, 1) }, say);
+  const first = [
+    say.labeled(words.status, statusOf(postmortem, say)),
+    ...(loss === '' ? [] : [say.labeled(say.words.impact.labels.data, loss)]),
+  ];
+  const omitted = followUps.length - SUMMARY_FOLLOW_UPS_MAX;
+  const open = say.labeled(
+    words.open,
+    followUps.length === 0
+      ? words.nothingOpen
+      : say.sentences([
+          ...followUps.slice(0, SUMMARY_FOLLOW_UPS_MAX),
+          omitted > 0 && words.moreOpen(omitted),
+        ]),
+  );
+  if (incidents.length === 1) return [{ is: 'list', items: [...first, ...incidents.flatMap(itemsOf), open] }];
   return [
-    { is: 'paragraph', text },
-    { is: 'zones', zones },
+    { is: 'list', items: [...first, open] },
+    ...perIncident(say, (incident) => [{ is: 'list', items: itemsOf(incident) }]),
   ];
 }
 
-function isChangefeedOf({ cluster, commands }: ScenarioDoc, id: string): boolean {
-  return (
-    cluster.changefeeds.some((each) => each.id === id) ||
-    commands.some((each) => each.do === 'createChangefeed' && each.changefeed === id)
+function statusOf({ incidents, followUps, data, until }: Postmortem, say: Phrases): string {
+  const words = say.words.status;
+  const { recovery } = must(incidents.at(-1), 'an incident');
+  const isBroken = followUps.some(({ is }) =>
+    ['fault', 'stopped', 'panicked', 'short', 'scale-in', 'upstream-lost'].includes(is),
   );
+  const status = () => {
+    if (recovery.is === 'ongoing') return words.ongoing(say.time(until));
+    if (recovery.is === 'unconfirmed') return words.unconfirmed(say.time(recovery.at), say.time(until));
+    if (data.violations.length > 0) return words.violated;
+    if (recovery.is !== 'recovered') return isBroken ? words.atRisk : words.harmless;
+    return words[isBroken ? 'mitigated' : 'resolved'](say.time(recovery.at));
+  };
+  return say.sentences([status(), incidents.length > 1 && words.several(incidents.length)]);
 }
 
-function timelineOf({ scenario, report, words: { writeUp }, tell, nameOfCommand }: WriteUpSource): Block {
-  const { fromMs, causes, servedAgainMs, usualAgainMs, wholeAgainMs, isRecoveryUnconfirmed } = report.history;
-  const commands = scenario.commands
-    .filter((each) => !isContinueRunCommand(each) && !isTestWrite(each, scenario.commands))
-    .map((each) => [each.at / US_PER_MS, nameOfCommand(each)] as const)
-    .filter(([atMs]) => atMs >= fromMs && atMs <= report.untilMs);
-  const firstOmitted = commands[COMMANDS_MAX];
-  const events: (readonly [atMs: number | null, text: string])[] = [
-    ...commands.slice(0, COMMANDS_MAX),
-    [firstOmitted?.[0] ?? null, writeUp.moreCommands(commands.length - COMMANDS_MAX)],
-    ...causes.map(({ atMs, says }) => [atMs, tell(says)] as const),
-    [servedAgainMs, writeUp.servedAgain],
-    [wholeAgainMs, writeUp.wholeAgain],
-    usualAgainMs === null
-      ? [report.untilMs, isRecoveryUnconfirmed ? writeUp.endsUnconfirmed : writeUp.endsInTrouble]
-      : [usualAgainMs > fromMs ? usualAgainMs : null, writeUp.usualAgain],
-  ];
-  const rows = events
-    .flatMap(([atMs, text]) => (atMs === null ? [] : { atMs, text }))
-    .toSorted((a, b) => a.atMs - b.atMs)
-    .map(({ atMs, text }) => ({ cells: [formatRoundedMs(atMs - fromMs), capitalised(text)] }));
-  return { is: 'table', heads: writeUp.timelineHeads, rows };
-}
-
-/** Scales a curve so that `top` becomes 1. */
-function sharesOf(curve: Curve, top: number): Curve {
-  return curve.map((value) => value && value / top);
-}
-
-function highestOf(curve: Curve): number {
-  return Math.max(0, ...curve.map((value) => value ?? 0));
-}
-
-function impactOf({ report: { history, untilMs }, words: { writeUp } }: WriteUpSource): Block[] {
-  const { writes, lags, timesMs, fromMs } = history;
-  const rows = [
-    { ...writes, name: writeUp.slowestWrite },
-    ...lags.map((lag) => ({ ...lag, name: writeUp.lagOf(lag.id) })),
-  ].flatMap(({ name, worstMs, curve }) =>
-    worstMs === null
-      ? []
-      : { cells: [name, formatRoundedMs(worstMs)], curve: sharesOf(curve, highestOf(curve)) },
-  );
-  const heads = writeUp.impactHeads(fromMs - (timesMs[0] ?? fromMs), untilMs - fromMs);
-  return rows.length === 0 ? [] : [{ is: 'table', heads, rows }];
-}
-
-/** Shifts a report's recovery and repair times so that they count from the first fault instead of from the remedies. */
-function countedFromFault(report: TriesReport): TriesReport {
-  const waitedMs = report.atMs - report.history.fromMs;
-  const isInTrouble = report.tries.some(
-    ({ index, recoveredAfterMs }) => index === 0 && recoveredAfterMs !== 0,
-  );
-  const shifted = ({ recoveredAfterMs, wholeAfterMs, ...rest }: TryResult): TryResult => ({
-    ...rest,
-    // If the run is healthy even without a remedy, 0 means that there was nothing to recover from, and stays 0.
-    recoveredAfterMs:
-      recoveredAfterMs === 0 && isInTrouble ? waitedMs : recoveredAfterMs && recoveredAfterMs + waitedMs,
-    wholeAfterMs: wholeAfterMs && wholeAfterMs + waitedMs,
-  });
-  return { ...report, atMs: report.history.fromMs, tries: report.tries.map(shifted) };
-}
-
-function remediesOf(source: WriteUpSource): Block[] {
-  const { scenario, words, tell, nameOfTry, withNames } = source;
-  const { atMs, search, history } = source.report;
-  const report = countedFromFault(source.report);
-  const { tries } = report;
-  if (tries.length === 1 && tries[0]?.recoveredAfterMs === 0) return [];
-  const nameOf = ({ index }: TryResult) => (index === 0 ? words.nothing : nameOfTry(index));
-  const costs = (parts: readonly string[]) => withNames(words.costs(parts));
-  const top = Math.max(...tries.map(({ curve }) => highestOf(curve)));
-  const rows = tries.map((each) => ({
-    cells: [nameOf(each), ...cellsOfTry(each, report, words, tell).map(withNames)],
-    curve: sharesOf(each.curve, top),
-  }));
-  const notes = [
-    words.writeUp.remediesBegin(atMs - history.fromMs),
-    ...(search ? words.searched(search) : []),
-  ];
+function impactOf({ incidents, data }: Postmortem, say: Phrases): Block[] {
+  const dataItem = dataItemOf(data, say);
+  if (incidents.length === 1)
+    return [
+      { is: 'list', items: [...incidents.flatMap((incident) => impactItemsOf(incident, say)), dataItem] },
+    ];
   return [
-    { is: 'paragraph', text: describeTries(report, nameOfTry, { ...words, costs }, tell) },
-    {
-      is: 'table',
-      heads: columnsOfTries(report, words),
-      rows,
-      curves: words.writeUp.curves(words.plotted[report.plotted]),
-    },
-    { is: 'paragraph', text: words.sentences(notes) },
-    ...tries.flatMap((each): Block[] => {
-      const runbook = each.isRefused ? null : runbookOf(each.commands, scenario, words.runbook);
-      if (runbook === null) return [];
-      return [
-        { is: 'heading', level: 3, text: words.onRealCluster(nameOf(each)) },
-        { is: 'code', text: runbookText(runbook, words.runbook) },
-      ];
+    { is: 'paragraph', text: dataItem },
+    ...perIncident(say, (incident) => [{ is: 'list', items: impactItemsOf(incident, say) }]),
+  ];
+}
+
+function rootCauseOf({ data, followUps }: Postmortem, say: Phrases): Block[] {
+  const words = say.words.cause;
+  const { rules } = say.source.scenario;
+  const violation =
+    data.violations.length > 0 &&
+    say.sentences([
+      rules.off.length > 0 &&
+        words.rulesOff(rules.off.map((rule) => words.rule(rule, say.source.language.describeRule(rule)))),
+      data.possibleCauses.length > 0 && words.gaveUp(data.possibleCauses.map((says) => say.tell(says))),
+      words.seeViolation,
+    ]);
+  const scaleIns = followUps.flatMap((each) =>
+    each.is === 'scale-in' && each.obstacle !== null
+      ? words.scaleIn(say.stores(each.stores), say.tell(each.obstacle))
+      : [],
+  );
+  const others = [...(violation === false ? [] : [violation]), ...scaleIns];
+  const causesOf = (incident: Incident): readonly Block[] => {
+    if (incident.causes.length > 0) return causeBlocksOf(incident, say);
+    if (incident.recovery.is !== 'unaffected') return [{ is: 'paragraph', text: words.unknown }];
+    return others.length === 0 ? [{ is: 'paragraph', text: words.nothingBlocked }] : [];
+  };
+  return [...others.map((text) => ({ is: 'paragraph', text }) as const), ...perIncident(say, causesOf)];
+}
+
+function aboutOf(say: Phrases): Block[] {
+  const { scenario } = say.source;
+  const { stores, splitKeys, replicas, captures, regions } = scenario.cluster;
+  const words = say.words.about;
+  const simulated = splitKeys.length + 1;
+  const real = regions?.reduce((sum, { standsFor = 1 }) => sum + standsFor, 0) ?? simulated;
+  const cluster = say.sentences([
+    words.run(scenario.title === '' ? scenario.id : say.source.language.title, scenario.seed, RELEASE_NAME),
+    words.cluster({
+      stores: stores.length,
+      zones: new Set(stores.map(({ az }) => az)).size,
+      regions: real,
+      replicas,
+      captures: captures.length,
     }),
-  ];
+    isImportedScenario(scenario) && real !== simulated && words.sampled(simulated),
+  ]);
+  return [{ is: 'list', items: [cluster, ...words.limits] }];
 }

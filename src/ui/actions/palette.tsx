@@ -196,6 +196,10 @@ function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
       ...plain('page', say.sharing.demo, say.share.open, () => store.setState({ dialog: 'demo' })),
       searchWords: say.sharing.demoSearchWords,
     },
+    {
+      ...plain('page', say.sharing.report, say.share.open, () => store.setState({ dialog: 'share' })),
+      searchWords: say.sharing.reportSearchWords,
+    },
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
     plain('page', say.header.builder, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
     plain('page', say.header.editScenario, say.builder.makeYourOwn, () => openBuilder(store, 'open-run')),

@@ -1,7 +1,6 @@
 import type { ZoneRow, Frame } from '../../model/frame.ts';
+import { NUMBERED_ZONE, withZonesNamed } from '../../model/log.ts';
 import { say } from '../strings/index.ts';
-
-const NUMBERED_ZONE = /^(?:AZ|Data centre|Zone) (\d+)$/;
 
 /**
  * Returns a zone's display name. "Zone 1" and "Data centre 1", as saved documents have them, become the page's "AZ 1"; any other name is
@@ -24,7 +23,5 @@ export function zoneNameIn({ azs: zones }: Pick<Frame, 'azs'>, id: string): stri
 
 /** Replaces the zone ids in a text (`zone az-1`, `az:az-1`) by the names that the page shows. */
 export function withZoneNames(words: string, frame: Pick<Frame, 'azs'>): string {
-  return words.replaceAll(/(?:zone |可用区 ?|az:)([\w-]+)/g, (whole, id: string) =>
-    frame.azs.some((zone) => zone.id === id) ? zoneNameIn(frame, id) : whole,
-  );
+  return withZonesNamed(words, frame.azs, (id) => zoneNameIn(frame, id));
 }

@@ -8,17 +8,19 @@ import { screenHidesRun } from '../state/screen.ts';
 import { shownOf } from '../state/shown.ts';
 import type { Shown } from '../state/shown.ts';
 import { say } from '../strings/index.ts';
+import { SaveReportButtons } from '../tries/save-report-buttons.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { DemoScriptSection } from './demo-script-section.tsx';
 import { DocumentSection } from './document-section.tsx';
 import { ImageSection } from './image-section.tsx';
 import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } from './link-sections.tsx';
 import { needsLesson } from './lesson-address.ts';
+import { ShareSection } from './share-section.tsx';
 import { TraceExportSection } from './trace-section.tsx';
 import { useLink } from './use-link.ts';
 import { canRecordVideo, VideoSection } from './video-section.tsx';
 
-/** The dialog for sharing what the screen shows: as a link, and a run also as an embed, a document, a trace, a Playwright script, an image or a video. */
+/** The dialog for sharing what the screen shows: as a link, and a run also as an embed, an incident report, a document, a trace, a Playwright script, an image or a video. */
 export function ShareDialog() {
   const { store } = usePage();
   // Pause, so that all exports are of the same moment. A seek that is under way goes on.
@@ -38,6 +40,11 @@ export function ShareDialog() {
         <LinkSection link={link} />
         <SingleFileSection link={link} name={run?.document.id ?? shown?.address.kind ?? 'run'} />
         {run !== null && <EmbedSection link={link} title={run.document.title} />}
+        {run !== null && (
+          <ShareSection title={say.sharing.report} words={say.sharing.reportWords}>
+            <SaveReportButtons />
+          </ShareSection>
+        )}
         <DocumentSection run={run} />
         {run !== null && <TraceExportSection run={run} />}
         {run !== null && <DemoScriptSection run={run} isLesson={isLesson} />}

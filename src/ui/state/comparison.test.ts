@@ -115,6 +115,7 @@ class FakeEngine implements SpareEngine {
   findFork = this.act;
   findRule = this.act;
   tries = this.act;
+  postmortem = this.act;
   huntJob = this.act;
   layoutJob = this.act;
   pointJob = this.act;

@@ -263,6 +263,7 @@ class FakeEngine implements EngineCalls {
 
   unload = refuseCall;
   tries = refuseCall;
+  postmortem = refuseCall;
   findFork = refuseCall;
   measureRange = refuseCall;
   summary = refuseCall;

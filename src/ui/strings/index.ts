@@ -7,6 +7,7 @@ import { formatLogLine } from '../../model/words/log/lines.ts';
 import type { LogLinesFor } from '../../model/words/log/lines.ts';
 import { isStatement, formatStatement, formatCauseChain } from '../../model/words/statement.ts';
 import type { MessageTexts } from '../../model/words/statement.ts';
+import type { WriteUpWords } from '../../model/words/write-up.ts';
 import { browserStorage } from '../storage/storage.ts';
 import { engineEn } from './en/engine.ts';
 import * as en from './en/index.ts';
@@ -57,6 +58,7 @@ export interface Translations {
   readonly menu: MenuStrings;
   readonly tracks: TracksStrings;
   readonly tries: TriesStrings;
+  readonly writeUp: WriteUpWords;
   story(id: string, text: string): string | undefined;
 }
 
@@ -119,7 +121,17 @@ export function translateStory(id: string | undefined, text: string): string {
  * visit need not load them.
  */
 export function lazyStrings<
-  Part extends 'bugs' | 'claims' | 'fork' | 'form' | 'menu' | 'messages' | 'tracks' | 'tries' | 'waterfall',
+  Part extends
+    | 'bugs'
+    | 'claims'
+    | 'fork'
+    | 'form'
+    | 'menu'
+    | 'messages'
+    | 'tracks'
+    | 'tries'
+    | 'waterfall'
+    | 'writeUp',
 >(part: Part, inEnglish: Translations[Part]): Translations[Part] {
   return catalogues?.[part] ?? inEnglish;
 }

@@ -12,12 +12,12 @@ export function IncidentList({ open }: { open: OpenTries }) {
   const { controller } = usePage();
   const [isOpen, setOpen] = useState(false);
   const roles = useMemo(() => (isOpen ? commandRolesOf(open) : []), [isOpen, open]);
-  const { shortList, incident: words, writeUp } = triesStrings();
+  const { shortList, incident: words } = triesStrings();
   const { scenario } = open.request;
   const parts = incidentPartsOf(open);
   return (
     <details className="tries-incident" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
-      <summary>{parts.length === 0 ? writeUp.noIncident : writeUp.title(shortList(parts))}</summary>
+      <summary>{parts.length === 0 ? words.none : words.title(shortList(parts))}</summary>
       <p>{words.explained}</p>
       <ul className="py-1">
         {roles.map((each, i) => (

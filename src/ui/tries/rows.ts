@@ -4,7 +4,7 @@ import { formatTimeToMs } from '../../model/time.ts';
 import type { Runbook, TriesReport, TryResult } from '../../model/tries.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { cellsOfTry, describeCause, describeTries } from '../../model/words/tries.ts';
-import { isRestartOf } from '../../scenario/actions/inverse.ts';
+import { mainCommandsOf } from '../../scenario/actions/main-commands.ts';
 import { runbookOf } from '../../scenario/actions/runbook.ts';
 import { enablesPdBalancing, groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
@@ -141,27 +141,14 @@ function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
 export function incidentPartsOf({ request: { scenario, toggled, until } }: OpenTries): string[] {
   const commands = incidentCommandsOf(scenario, toggled).filter(({ at }) => at <= until);
   return [
-    ...scenario.rules.off.map(triesStrings().writeUp.ruleOff),
+    ...scenario.rules.off.map(triesStrings().incident.ruleOff),
     ...commands.map((command) => labelOf(command, scenario.commands, scenario)),
   ];
 }
 
-function nameOf({ commands }: Try, scenario: ScenarioDoc): string {
-  // Updating a changefeed needs a pause and a resumption. Leave those two out of the remedy's name, to keep it short.
-  const isImplied = (command: ScenarioCommand) =>
-    (command.do === 'pauseChangefeed' || command.do === 'resumeChangefeed') &&
-    ['pauseChangefeed', 'updateChangefeed', 'resumeChangefeed'].every((kind) =>
-      commands.some(
-        (each) => each.do === kind && 'changefeed' in each && each.changefeed === command.changefeed,
-      ),
-    );
-  // A restart implies a graceful stop, so the remedy's name omits that stop. A kill is rougher, so it is named.
-  const isPartOfRestart = (command: ScenarioCommand, next?: ScenarioCommand) =>
-    command.do === 'terminate' && next !== undefined && isRestartOf(command, next);
-  const actions = commands.filter(
-    (command, i) =>
-      !isTestWrite(command, commands) && !isImplied(command) && !isPartOfRestart(command, commands[i + 1]),
-  );
+/** Names a mitigation after its commands. */
+export function nameOf({ commands }: Pick<Try, 'commands'>, scenario: ScenarioDoc): string {
+  const actions = mainCommandsOf(commands);
   const all = [...scenario.commands, ...commands];
   const labels = groupCommandsByUserClick(actions, (command) => command).flatMap((click) =>
     enablesPdBalancing(click) ? say.balance.did : click.map((command) => labelOf(command, all, scenario)),

@@ -1,6 +1,8 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useStore } from 'zustand';
 import { formatTimeToMs } from '../../model/time.ts';
+import { describeOrigin, describeUnlisted } from '../../model/words/tries.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { openTriesOf } from '../../scenario/document/kept-tries.ts';
 import type { OpenTries } from '../../scenario/document/kept-tries.ts';
 import { ShapesSvg } from '../chart/chart-svg.tsx';
@@ -14,10 +16,10 @@ import { Progress } from '../widgets/progress.tsx';
 import { triesFigure } from './figure.ts';
 import { addRemedies, askWhatWouldHelp, playTries } from './help.ts';
 import { IncidentList } from './incident-list.tsx';
-import { shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
+import { nameOf, shownTriesOf, triesStrings, type ShownTries } from './rows.ts';
 import { Runbooks } from './runbooks.tsx';
 import { TriesRunner } from './runner.ts';
-import { saveWriteUp } from './save-write-up.ts';
+import { SaveReportButtons } from './save-report-buttons.tsx';
 import { TriesTable } from './tries-table.tsx';
 import './tries.css';
 
@@ -61,17 +63,36 @@ function TryAnotherButton({ className = 'btn' }: { className?: string }) {
 const button = (label: string, act: () => unknown) => <Button onClick={() => void act()}>{label}</Button>;
 
 /** Says what became of the candidate remedies that the table leaves out, and offers to search, or to search further. */
-function SearchCounts({ shown: { report, verdict } }: { shown: ShownTries }) {
+function SearchCounts({
+  shown: { report, verdict },
+  scenario,
+}: {
+  shown: ShownTries;
+  scenario: ScenarioDoc;
+}) {
   const page = usePage();
   const words = triesStrings();
   const search = report?.search ?? null;
   const canGoOn = verdict !== null && search?.untried !== 0;
+  const unlisted = search
+    ? describeUnlisted(search, (commands) => nameOf({ commands }, scenario), words)
+    : [];
   return (
-    <p className="flex flex-wrap items-center gap-y-0.5 gap-x-2 py-0.5 text-ink-2">
-      {search && words.sentences(words.searched(search))}
-      {canGoOn &&
-        button(search ? words.searchAll : words.search, () => addRemedies(page, search ? 'all' : 'likely'))}
-    </p>
+    <>
+      {search && unlisted.length > 0 && (
+        <details className="tries-unlisted">
+          <summary>{words.sentences(words.searched({ ...search, untried: 0 }))}</summary>
+          {unlisted.map((text) => (
+            <p key={text}>{text}</p>
+          ))}
+        </details>
+      )}
+      <p className="flex flex-wrap items-center gap-y-0.5 gap-x-2 py-0.5 text-ink-2">
+        {search && words.sentences(words.searched({ ...search, weaker: 0, inVain: 0 }))}
+        {canGoOn &&
+          button(search ? words.searchAll : words.search, () => addRemedies(page, search ? 'all' : 'likely'))}
+      </p>
+    </>
   );
 }
 
@@ -106,12 +127,13 @@ function Comparison({ open }: { open: OpenTries }) {
             />
           )}
           <TriesTable {...shown} />
-          <SearchCounts shown={shown} />
+          {shown.report !== null && <p className="pt-1 text-ink-2">{describeOrigin(shown.report, words)}</p>}
+          <SearchCounts shown={shown} scenario={request.scenario} />
           <Runbooks rows={shown.rows} />
           <footer>
             <span>
               {words.sentences([
-                words.span(formatTimeToMs(request.at), formatTimeToMs(request.until)),
+                words.span(formatTimeToMs(request.until)),
                 words.modelOnly,
                 ...(open.open < 0 ? [words.next(formatTimeToMs(request.at))] : []),
               ])}
@@ -119,10 +141,10 @@ function Comparison({ open }: { open: OpenTries }) {
             {open.open >= 0 && <TryAnotherButton />}
             {verdict === null && problem !== null && button(words.resume, () => playTries(page))}
             {verdict !== null && button(words.longer, () => lengthenTries(page.controller))}
-            {verdict !== null && button(words.save.html, () => saveWriteUp(page, open, shown, 'html'))}
-            {verdict !== null &&
-              button(words.save.markdown, () => saveWriteUp(page, open, shown, 'markdown'))}
             {button(words.link, () => page.copyLink())}
+          </footer>
+          <footer>
+            <SaveReportButtons label={say.sharing.report} />
           </footer>
         </section>
       </div>

@@ -59,6 +59,12 @@ export const sharing = {
   document: 'Scenario document',
   documentWords:
     'The scenario as JSON, to edit, commit or run from the command line. You can also drop a file on the page to open it.',
+  report: 'Incident report',
+  reportWords:
+    'A postmortem of this run up to the current time: impact, root cause, timeline and follow-ups.',
+  reportSearchWords: 'postmortem write-up outage summary',
+  reportFormats: { html: 'Save as HTML', markdown: 'Save as Markdown' },
+  reportWorking: 'Writing the incident report',
   trace: 'Trace',
   traceWords: 'All events up to the current time, for Perfetto, ShiViz or your own tools.',
   saveDocument: 'Save as file',

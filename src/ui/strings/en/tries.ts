@@ -6,9 +6,11 @@ export const triesEn = {
   empty:
     'Apply a mitigation, then go back and try another. They are ranked here and compared with doing nothing.',
   next: (at: string) => `Take another action at ${at} to add a mitigation.`,
-  then: (names: readonly string[]) => names.join(', then '),
   at: (action: string, time: string) => `${action} at ${time}`,
   incident: {
+    title: (parts: string) => `Incident: ${parts}`,
+    none: 'No incident',
+    ruleOff: (rule: string) => `disable ${rule}`,
     explained:
       'Recovery is measured against the same run without the incident. Routine commands also run there.',
     roles: { incident: 'Incident', routine: 'Routine', remedy: 'Mitigation' },
@@ -23,9 +25,8 @@ export const triesEn = {
   copied: 'The runbook was copied.',
   replaced: 'The previous mitigations were replaced. Use Undo to restore them.',
   resume: 'Run the rest',
-  span: (from: string, to: string) => `From ${from} to ${to}.`,
+  span: (to: string) => `The runs end at ${to}.`,
   longer: 'Run longer',
-  save: { html: 'Save as HTML', markdown: 'Save as Markdown' },
   link: 'Copy link',
   open: (name: string) => `Play “${name}”`,
   rename: (name: string) => `Rename “${name}”`,

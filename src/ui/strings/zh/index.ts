@@ -15,6 +15,7 @@ import { menuZh } from './menu.ts';
 import { messagesZh } from './messages.ts';
 import { tracksZh } from './tracks.ts';
 import { triesZh } from './tries.ts';
+import { writeUpZh } from './write-up.ts';
 
 export { eventLogLinesZh } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -31,6 +32,7 @@ export const translationsZh: Translations = {
   messages: messagesZh,
   tracks: tracksZh,
   tries: triesZh,
+  writeUp: writeUpZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

@@ -1,7 +1,6 @@
 import { formatRoundedMs, kilobytes } from '../../../model/words/amounts.ts';
 import type { TriesStrings } from '../en/tries.ts';
 import { runbookZh } from './runbook.ts';
-import { writeUpZh } from './write-up.ts';
 
 const usualAfter = (ms: number) => (ms === 0 ? '集群立即恢复正常' : `${formatRoundedMs(ms)} 后集群恢复正常`);
 
@@ -64,6 +63,12 @@ export const triesZh: TriesStrings = {
     ...(inVain > 0 ? [`另有 ${inVain} 种缓解措施没有效果。`] : []),
     ...(untried > 0 ? [`还有 ${untried} 种可能性较小的缓解措施未测试。`] : []),
   ],
+  unlisted: {
+    weaker: (names) => `效果较差：${names.join('；')}。`,
+    inVain: (names) => `没有效果：${names.join('；')}。`,
+  },
+  origin: (incidentAt, delayMs) =>
+    `时间从故障开始（${incidentAt}）算起。缓解措施${delayMs === 0 ? '与故障同时' : `在故障${delayMs > 0 ? '后' : '前'} ${formatRoundedMs(Math.abs(delayMs))} `}开始。`,
   barred: {
     'last-resort': () => '最后的手段',
     'sheds-load': () => '不推荐',
@@ -72,7 +77,6 @@ export const triesZh: TriesStrings = {
   },
   onRealCluster: (name) => `在真实集群上执行“${name}”`,
   runbook: runbookZh,
-  writeUp: writeUpZh,
   isFree: '模型中未发现副作用。',
   modelLeavesOut: (costs) => `模型没有考虑${costs.join('、')}。`,
   costs: (parts) => `副作用：${parts.join('；')}。`,
@@ -140,6 +144,9 @@ export const triesZh: TriesStrings = {
   },
   at: (action, time) => `在 ${time} ${action}`,
   incident: {
+    title: (parts) => `故障：${parts}`,
+    none: '没有故障',
+    ruleOff: (rule) => `关闭 ${rule}`,
     explained: '“正常”指同一次运行在没有故障时的表现。常规命令在那里同样执行。',
     roles: { incident: '故障', routine: '常规', remedy: '缓解措施' },
   },
@@ -147,9 +154,8 @@ export const triesZh: TriesStrings = {
   working: (percent) => `正在运行各项缓解措施：${percent}%`,
   cancelled: '还有缓解措施没有运行。',
   resume: '运行其余缓解措施',
-  span: (from, to) => `从 ${from} 到 ${to}。`,
+  span: (to) => `模拟到 ${to} 为止。`,
   longer: '运行更久',
-  save: { html: '另存为网页', markdown: '存为 Markdown' },
   link: '复制链接',
   open: (name) => `播放“${name}”`,
   rename: (name) => `重命名“${name}”`,

@@ -1,0 +1,262 @@
+import { must } from '../../base/assert.ts';
+import { currentWaitsOf, type WaiterWithCause } from '../../model/cause.ts';
+import type { ProcessId, RegionId, StoreId, ZoneId } from '../../model/ids.ts';
+import { isLockWaitGap, type Gap, type Outcome, type ReadGap } from '../../model/outcome.ts';
+import { US_PER_MS, type SimTime } from '../../model/time.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
+import { regionsHoldingBack } from '../causes/changefeed.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
+import { slowWritesCause } from '../causes/slow-writes.ts';
+import { WriteAndLagJournal } from '../journal/journal.ts';
+import { mayChangeShortage } from '../outcome/shortages.ts';
+import { upstreamStores } from '../servers/regions.ts';
+import { storeProcess } from '../servers/stores.ts';
+import { TrackRecorder } from '../tracks/recorder.ts';
+import type { RecordedRun } from '../tries/recorded-run.ts';
+import { StoreLivenessLog } from './store-liveness.ts';
+
+/** A period in which every search found the same cause for the same waiter. */
+export interface WaitPeriod extends WaiterWithCause {
+  readonly from: SimTime;
+  to: SimTime;
+  /** The blocked Regions, each with its leader if the cause is at that store. */
+  readonly regions: Map<RegionId, StoreId | null>;
+  readonly captures: Set<ProcessId>;
+}
+
+/** A period in which some keys were unavailable throughout. It is the union of the overlapping gaps in service. */
+export interface WriteOutage {
+  readonly from: SimTime;
+  readonly until: SimTime | null;
+  /** Null if all keys were affected. */
+  readonly regions: ReadonlySet<RegionId> | null;
+  /** Null if clients in any zone were affected. */
+  readonly zones: ReadonlySet<ZoneId> | null;
+}
+
+/** A period in which Regions lacked a replica, dated by the events that began and ended it instead of by the samples that noticed them. */
+export interface Shortage {
+  readonly from: SimTime;
+  until: SimTime | null;
+  /** The most Regions that lacked a replica at one time. */
+  regions: number;
+}
+
+const KEPT_KINDS: ReadonlySet<TraceKind> = new Set([
+  ...(['command.applied', 'command.refused', 'fault.began', 'fault.healed', 'check.violated'] as const),
+  ...(['process.crashed', 'raft.role-changed', 'changefeed.state-changed'] as const),
+  ...([
+    'pd.elected',
+    'pd.stepped-down',
+    'pd.store-state',
+    'pd.unsafe-recovery',
+    'pd.operator-finished',
+  ] as const),
+  ...(['capture.session-lost', 'etcd.lease-expired', 'capture.registered', 'owner.elected'] as const),
+  ...([
+    'recovery.began',
+    'recovery.refused',
+    'recovery.failed',
+    'recovery.ended',
+    'recovery.served',
+  ] as const),
+  ...(['stream.restarting', 'stream.moved', 'stream.log-lost'] as const),
+]);
+/** The most trace records kept of each kind, and the most periods of waits. */
+const KEPT_MAX = 20_000;
+
+export const fromMs = (ms: number): SimTime => Math.round(ms * US_PER_MS);
+
+/** Watches a run from its start, and keeps what an incident report needs and the run itself forgets. */
+export class IncidentRecorder {
+  /** The notable trace records. Of Raft's role changes, only those to leader are kept. */
+  readonly records: TraceRecord[] = [];
+  readonly waits: WaitPeriod[] = [];
+  /** The sources of the Timeline's picture. */
+  readonly journal: WriteAndLagJournal;
+  readonly tracks = new TrackRecorder();
+  readonly liveness = new StoreLivenessLog();
+  /** The run's replica shortages, in the order of `run.watch.shortages`. */
+  readonly shortages: Shortage[] = [];
+  /** The outages of readers, by reader and start. */
+  readonly readGaps = new Map<string, ReadGap>();
+  /** The outcome at the latest search for causes. */
+  outcome: Outcome;
+  private readonly endedGaps = new Map<string, Gap>();
+  private readonly counts = new Map<TraceKind, number>();
+  /** Each Region's leaders so far, the latest last. */
+  private readonly leaders = new Map<RegionId, { readonly store: StoreId; readonly since: SimTime }[]>();
+  private open = new Map<string, WaitPeriod>();
+  private slowdown: { readonly at: SimTime; readonly wait: WaiterWithCause | null } | null = null;
+  private replicasChangedAt: SimTime = 0;
+  private searchedAt: SimTime = 0;
+  private changedAt: SimTime = -Infinity;
+
+  constructor(readonly recorded: RecordedRun) {
+    const { run, health, meter } = recorded;
+    const { tracks } = this;
+    const journal = new WriteAndLagJournal(run.watch.thresholds.waitsUs, meter);
+    this.journal = journal;
+    this.outcome = recorded.outcome();
+    for (const { store } of upstreamStores(run.world))
+      for (const { isLeader, region } of store.replicas())
+        if (isLeader) this.noteLeader(region.id, store.storeId, 0);
+    // The journal feeds the meter, so these listeners replace those of `recorded`.
+    journal.follow(run);
+    const { onWrite, onStep } = run;
+    run.onWrite = (event) => {
+      onWrite?.(event);
+      health.noteWrite(event);
+    };
+    run.onStep = () => {
+      onStep?.();
+      tracks.onStep(run);
+    };
+    run.listener = (record) => {
+      journal.note(record);
+      tracks.note(record);
+      if (mayChangeShortage(record.event)) this.replicasChangedAt = record.at;
+      if (KEPT_KINDS.has(record.event.kind)) this.note(record);
+    };
+    run.onSampled = () => {
+      journal.sample(run);
+      tracks.sample(run);
+      this.noteShortage();
+      this.liveness.sample(run);
+      if (this.isSearchDue) this.search();
+      health.sample(run, () => this.outcome);
+    };
+  }
+
+  /** The periods in which writes were unavailable, in order. Waits for row locks do not count. */
+  get outages(): WriteOutage[] {
+    const gaps = [
+      ...this.endedGaps.values(),
+      ...this.outcome.service.gaps.filter(({ untilMs }) => untilMs === null),
+    ];
+    const groups: { gaps: Gap[]; untilMs: number }[] = [];
+    for (const gap of gaps.filter((each) => !isLockWaitGap(each)).sort((a, b) => a.fromMs - b.fromMs)) {
+      const [last, untilMs] = [groups.at(-1), gap.untilMs ?? Infinity];
+      if (last === undefined || gap.fromMs > last.untilMs) groups.push({ gaps: [gap], untilMs });
+      else {
+        last.gaps.push(gap);
+        last.untilMs = Math.max(last.untilMs, untilMs);
+      }
+    }
+    return groups.map(({ gaps: own, untilMs }) => ({
+      from: fromMs(own[0]?.fromMs ?? 0),
+      until: untilMs === Infinity ? null : fromMs(untilMs),
+      regions: own.some(({ regions }) => regions.length === 0)
+        ? null
+        : new Set(own.flatMap(({ regions }) => regions)),
+      zones: own.some(({ zone }) => zone === null) ? null : new Set(own.flatMap(({ zone }) => zone ?? [])),
+    }));
+  }
+
+  /** Finds what is waiting now, and why. Call it at the end of the run, since the last sample may be earlier. */
+  search(): void {
+    const { run } = this.recorded;
+    const { now } = run.world;
+    const ctx = new CauseSearchContext(run);
+    this.outcome = this.recorded.outcome(ctx);
+    this.searchedAt = now;
+    const { service, reads } = this.outcome;
+    for (const gap of service.gaps)
+      if (gap.untilMs !== null)
+        this.endedGaps.set(`${gap.fromMs} ${gap.untilMs} ${gap.startKey} ${gap.zone}`, gap);
+    for (const gap of [...(reads?.openGaps ?? []), ...(reads?.longestGap ? [reads.longestGap] : [])])
+      this.readGaps.set(`${gap.reader} ${gap.fromMs}`, gap);
+    const waits = currentWaitsOf(this.outcome).filter(({ what }) => what[0] !== 'waiter.command');
+    const slowdown = service.waits.length === 0 ? this.slowdownNow(ctx) : null;
+    const before = this.open;
+    this.open = new Map();
+    for (const wait of slowdown === null ? waits : [...waits, slowdown]) this.noteWait(wait, before, ctx);
+    if (this.open.size !== before.size) this.changedAt = now;
+  }
+
+  /** A search visits every Region, so it runs at each sample only while the causes are changing. */
+  private get isSearchDue(): boolean {
+    const { world, watch } = this.recorded.run;
+    const { electionUs } = watch.thresholds;
+    return (
+      world.now - this.changedAt < HOLD_ELECTIONS * electionUs ||
+      world.now - this.searchedAt >= electionUs / 2
+    );
+  }
+
+  private noteShortage(): void {
+    const { shortages } = this.recorded.run.watch;
+    const sampled = shortages.at(-1);
+    if (sampled === undefined) return;
+    if (this.shortages.length < shortages.length) {
+      const crash = this.records.findLast(
+        ({ event }) => event.kind === 'command.applied' || event.kind === 'process.crashed',
+      );
+      this.shortages.push({ from: crash?.at ?? sampled.since, until: null, regions: 0 });
+    }
+    const own = must(this.shortages.at(-1), 'a shortage');
+    own.regions = Math.max(own.regions, sampled.regions);
+    if (sampled.until !== null) own.until ??= this.replicasChangedAt;
+  }
+
+  private slowdownNow(ctx: CauseSearchContext): WaiterWithCause | null {
+    const { world, watch } = ctx.run;
+    if (this.slowdown === null || world.now - this.slowdown.at >= watch.thresholds.electionUs / 2)
+      this.slowdown = { at: world.now, wait: slowWritesCause(ctx) };
+    return this.slowdown.wait;
+  }
+
+  private noteWait(
+    wait: WaiterWithCause,
+    before: ReadonlyMap<string, WaitPeriod>,
+    ctx: CauseSearchContext,
+  ): void {
+    const { what, cause } = wait;
+    const { now } = ctx.world;
+    const key = `${what[0] === 'waiter.writes' ? what[0] : what.join()} ${cause.says.join()} ${cause.end}`;
+    const known = this.open.get(key) ?? before.get(key);
+    const period = known ?? { ...wait, from: now, to: now, regions: new Map(), captures: new Set() };
+    this.open.set(key, period);
+    period.to = now;
+    const add = (region: RegionId) => {
+      if (!period.regions.has(region)) period.regions.set(region, this.blamedLeader(region, wait));
+    };
+    if (what[0] === 'waiter.writes' && typeof what[1] !== 'number') for (const region of what[1]) add(region);
+    if (known !== undefined) return;
+    this.changedAt = now;
+    if (this.waits.length < KEPT_MAX) this.waits.push(period);
+    for (const { region, capture } of what[0] === 'waiter.changefeed'
+      ? regionsHoldingBack(what[1], cause, ctx)
+      : []) {
+      add(region);
+      period.captures.add(capture);
+    }
+  }
+
+  /** Returns the store at the root of a wait that has been the Region's leader since that cause began; null if there is none. */
+  private blamedLeader(region: RegionId, { cause }: WaiterWithCause): StoreId | null {
+    const leaders = this.leaders.get(region) ?? [];
+    const recent = leaders.filter((_, i) => (leaders[i + 1]?.since ?? Infinity) >= fromMs(cause.sinceMs));
+    return (
+      recent.findLast(({ store }) => cause.who.includes(storeProcess(store, this.recorded.run.world)))
+        ?.store ?? null
+    );
+  }
+
+  private note(record: TraceRecord): void {
+    const { at, event } = record;
+    if (event.kind === 'command.applied') this.changedAt = at;
+    if (event.kind === 'raft.role-changed') {
+      if (event.role !== 'leader') return;
+      this.noteLeader(event.region, event.store, at);
+    }
+    const count = this.counts.get(event.kind) ?? 0;
+    this.counts.set(event.kind, count + 1);
+    if (count < KEPT_MAX) this.records.push(record);
+  }
+
+  private noteLeader(region: RegionId, store: StoreId, since: SimTime): void {
+    this.leaders.set(region, [...(this.leaders.get(region) ?? []), { store, since }]);
+  }
+}

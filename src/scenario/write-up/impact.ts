@@ -1,0 +1,158 @@
+import type { DataSafety, Incident, LagImpact, ReplicaImpact } from '../../model/postmortem.ts';
+import type { Text } from './blocks.ts';
+import type { Phrases } from './phrases.ts';
+
+/** Changefeeds or views that an incident affected in the same way. */
+interface AlikeLags extends LagImpact {
+  readonly ids: readonly string[];
+}
+
+/** The most changefeeds and views that an incident's impact lists one by one. */
+const LAGS_MAX = 8;
+
+/** Returns the sentences on who was affected and for how long, for the summary. */
+export function briefImpactOf(incident: Incident, say: Phrases): string {
+  const { writes, readers, shortage } = incident;
+  const words = say.words.impact;
+  const ofKind = (kind: LagImpact['kind']) => {
+    const [worst, ...others] = alikeLagsOf(incident, say).filter((group) => group.kind === kind);
+    const count = others.flatMap(({ ids }) => ids).length;
+    return worst === undefined
+      ? []
+      : [lagSentenceOf(worst, incident, say), count > 0 && words.moreLags(kind, count)];
+  };
+  const isHit = writes.outage !== null || writes.isDegraded;
+  return say.sentences([
+    isHit && availabilityOf(incident, say),
+    isHit && writes.failed > 0 && words.failed(writes.failed, writes.count),
+    ...readers.map((each) => words.readGap(each.reader, say.durationMs(each.longestGapMs), each.isOpen)),
+    ...ofKind('changefeed'),
+    ...ofKind('view'),
+    shortage !== null && shortageOf(shortage, say),
+    !isHit && availabilityOf(incident, say),
+  ]);
+}
+
+/** Returns one line for each part of the cluster that an incident affected. The writes always have one. */
+export function impactItemsOf(incident: Incident, say: Phrases): Text[] {
+  const { writes, readers, failedReads, shortage } = incident;
+  const words = say.words.impact;
+  const { slowestMs, normalSlowestMs } = writes;
+  const reads = say.sentences([
+    ...readers.map((each) => words.readGap(each.reader, say.durationMs(each.longestGapMs), each.isOpen)),
+    failedReads > 0 && words.failedReads(failedReads),
+  ]);
+  const lags = alikeLagsOf(incident, say);
+  const listed = lags.slice(0, LAGS_MAX);
+  const linesOf = (kind: LagImpact['kind']) => {
+    const omitted = lags
+      .filter((lag) => lag.kind === kind && !listed.includes(lag))
+      .flatMap(({ ids }) => ids).length;
+    const own = listed
+      .filter((lag) => lag.kind === kind)
+      .map((lag) =>
+        say.sentences([
+          lagSentenceOf(lag, incident, say),
+          lag.normalMs !== null && words.normalLag(say.durationMs(lag.normalMs)),
+          lag.caughtUpAt !== null && words.caughtUp(say.time(lag.caughtUpAt)),
+        ]),
+      );
+    return [...own, ...(omitted > 0 ? [words.moreLags(kind, omitted)] : [])].map((text) =>
+      say.labeled(words.labels[kind], text),
+    );
+  };
+  return [
+    say.labeled(
+      words.labels.writes,
+      say.sentences([
+        availabilityOf(incident, say),
+        writes.count > 0 && words.failed(writes.failed, writes.count),
+        writes.waiting > 0 && words.waiting(writes.waiting),
+        slowestMs !== null &&
+          words.slowest(
+            say.durationMs(slowestMs),
+            normalSlowestMs === null ? null : say.durationMs(normalSlowestMs),
+            writes.waiting > 0,
+          ),
+      ]),
+    ),
+    ...(reads === '' ? [] : [say.labeled(words.labels.reads, reads)]),
+    ...linesOf('changefeed'),
+    ...linesOf('view'),
+    ...(shortage === null ? [] : [say.labeled(words.labels.replicas, shortageOf(shortage, say))]),
+  ];
+}
+
+/** Returns the sentences on violated invariants and lost data; '' if there are none. */
+export function dataLossOf({ violations, lost, damage }: DataSafety, say: Phrases): string {
+  const words = say.words.data;
+  return say.sentences([
+    ...violations.map(({ at, check, says }) => words.violated(check, say.time(at), say.tell(says))),
+    ...damage.map((says) => say.words.cause.sentence(say.tell(says))),
+    lost > 0 && damage.length === 0 && words.lost(lost),
+  ]);
+}
+
+export function dataItemOf(data: DataSafety, say: Phrases): Text {
+  const words = say.words.data;
+  return say.labeled(
+    say.words.impact.labels.data,
+    say.sentences([
+      dataLossOf(data, say) || (data.checks === 0 ? words.unchecked : words.safe(data.checks)),
+      ...data.notChecked.map((says) => say.tell(['outcome.not-judged', says])),
+    ]),
+  );
+}
+
+function availabilityOf({ writes }: Incident, say: Phrases): string {
+  const { outage, count, isDegraded, slowestMs } = writes;
+  const words = say.words.impact;
+  if (outage !== null)
+    return words.outage({
+      duration: say.durationMs(outage.totalMs),
+      keys: say.keys(outage.keys),
+      zones: outage.zones.map(say.source.language.nameOfZone),
+      periods: outage.periods,
+      isOpen: outage.isOpen,
+    });
+  if (count === 0) return words.noWrites;
+  return isDegraded ? words.slowWrites(say.durationMs(slowestMs ?? 0)) : words.writesFine;
+}
+
+function alikeLagsOf(incident: Incident, say: Phrases): AlikeLags[] {
+  const groups = Map.groupBy(incident.lags, (lag) =>
+    [
+      lagSentenceOf({ ...lag, ids: [''] }, incident, say),
+      say.durationMs(lag.normalMs ?? 0),
+      say.time(lag.caughtUpAt ?? 0),
+    ].join(),
+  );
+  return [...groups.values()].flatMap((same) =>
+    same.slice(0, 1).map((first) => ({ ...first, ids: same.map(({ id }) => id) })),
+  );
+}
+
+function lagSentenceOf(lag: AlikeLags, { to, recovery }: Incident, say: Phrases): string {
+  const { kind, ids, stalls, isElevated, peakMs, caughtUpAt, finalMs } = lag;
+  const words = say.words.impact;
+  const [subject, peak] = [say.words.subjects(kind, ids), say.durationMs(peakMs)];
+  if (!isElevated) return words.blockedBriefly(subject, peak);
+  const longest = say.duration(Math.max(0, ...stalls.map(({ from, until }) => (until ?? to) - from)));
+  const isBehind = recovery.is === 'ongoing' && caughtUpAt === null && finalMs !== null;
+  return say.sentences([
+    stalls.length === 0
+      ? words.fellBehind(subject, peak)
+      : words.stalled(subject, stalls.length, longest, peak),
+    stalls.at(-1)?.until === null
+      ? words.stillStalled
+      : isBehind && words.stillBehind(say.durationMs(finalMs)),
+  ]);
+}
+
+function shortageOf({ regions, allRegions, until, down }: ReplicaImpact, say: Phrases): string {
+  const words = say.words.impact;
+  return say.sentences([
+    words.shortage(regions, Math.max(regions, allRegions), until === null ? null : say.time(until)),
+    down !== null && words.declaredDown(say.stores(down.stores), say.time(down.at)),
+  ]);
+}

@@ -1,0 +1,145 @@
+import { withDisplayNames, withZonesNamed } from '../../model/log.ts';
+import type { KeyScope, RootCause, Step } from '../../model/postmortem.ts';
+import { formatDuration, US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
+import { formatRoundedMs } from '../../model/words/amounts.ts';
+import type { Statement } from '../../model/words/index.ts';
+import type { WriteUpWords } from '../../model/words/write-up.ts';
+import { strong, type Text } from './blocks.ts';
+import type { WriteUpSource } from './source.ts';
+
+/** From this length on, an exact time is written in minutes and seconds. */
+const MINUTES_FROM_US = 600 * US_PER_S;
+const US_PER_MIN = 60 * US_PER_S;
+
+/** Starts a sentence with a capital, unless its first word is an ID, as in `cf-1 was paused` or `mv: …`. */
+export function capitalized(text: string): string {
+  return /^[a-z]+[-_:：\d]/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function stoppedBy({ says }: Step): string | null {
+  return says[0] === 'do.kill' || says[0] === 'do.pause' ? says[1] : null;
+}
+
+/** Words the times, names and commands that all sections of one incident report share. */
+export class Phrases {
+  readonly words: WriteUpWords;
+
+  constructor(readonly source: WriteUpSource) {
+    this.words = source.language.words;
+  }
+
+  /** Formats a time for a sentence, such as `T+10.9 s`. */
+  time(at: SimTime): string {
+    const us = at - this.source.postmortem.origin;
+    return us === 0 ? 'T+0' : `T${us < 0 ? '−' : '+'}${this.duration(Math.abs(us))}`;
+  }
+
+  /** Formats a time for the timeline, such as `T+10.843 s` or `T+30 min 2.100 s`. */
+  exactTime(at: SimTime): string {
+    const offset = Math.round((at - this.source.postmortem.origin) / US_PER_MS) * US_PER_MS;
+    const us = Math.abs(offset);
+    const minutes = us < MINUTES_FROM_US ? 0 : Math.floor(us / US_PER_MIN);
+    const seconds = ((us - minutes * US_PER_MIN) / US_PER_S).toFixed(3);
+    return `T${offset < 0 ? '−' : '+'}${minutes === 0 ? '' : `${minutes} min `}${seconds} s`;
+  }
+
+  /** Formats a duration as the table of mitigations does, but keeps the seconds of a long one. */
+  duration(us: number): string {
+    return us < MINUTES_FROM_US ? formatRoundedMs(us / US_PER_MS) : formatDuration(us).replace(/ 0 s$/, '');
+  }
+
+  durationMs(ms: number): string {
+    return this.duration(ms * US_PER_MS);
+  }
+
+  /** Replaces the IDs of servers and zones in a text with their display names. */
+  named(text: string): string {
+    const { scenario, language } = this.source;
+    return withDisplayNames(withZonesNamed(text, scenario.cluster.azs, language.nameOfZone));
+  }
+
+  tell(statement: Statement): string {
+    return this.named(this.source.language.tell(statement));
+  }
+
+  keys(scope: KeyScope): string {
+    return scope === 'all' ? this.words.allKeys : this.words.regions(scope);
+  }
+
+  stores(ids: readonly number[]): string {
+    return this.words.stores(ids);
+  }
+
+  /** Describes what an operator did, in the imperative. */
+  action({ command, says }: Step): string {
+    return command.do === 'heal' ? this.words.heal(this.tell(says)) : this.tell(says);
+  }
+
+  actions(steps: readonly Step[]): string {
+    const actions = this.words.abridged(steps.map((step) => this.action(step)));
+    const areTogether = steps.every(({ command }) => command.at === steps[0]?.command.at);
+    return areTogether ? this.words.list(actions) : this.source.language.tries.then(actions);
+  }
+
+  /** Describes a fault as something that happened, such as “store 3 crashed”. */
+  trigger(step: Step): string {
+    const { says } = step;
+    const { happened, inPast } = this.words;
+    switch (says[0]) {
+      case 'do.kill':
+      case 'do.pause':
+      case 'do.terminate':
+        return happened[says[0]](this.named(says[1]));
+      case 'do.kill-zone':
+        return happened[says[0]](this.source.language.nameOfZone(says[1]));
+      case 'do.lose-disk':
+      case 'do.set-load':
+      case 'do.hot-region':
+        return happened[says[0]](says[1]);
+      case 'do.slow-view':
+        return happened[says[0]](says[1], formatDuration(says[2]));
+      case 'do.disaster':
+        return happened[says[0]];
+      default:
+        if (says[0].startsWith('fault.')) return inPast(this.tell(says));
+        return step.isFault ? this.action(step) : happened.command(this.action(step));
+    }
+  }
+
+  /** Describes triggers with their times. Processes that stopped in the same way at the same time share an entry. */
+  triggers(steps: readonly Step[]): { text: string; at: SimTime }[] {
+    const groups = Map.groupBy(steps, (step) =>
+      stoppedBy(step) === null ? step : `${step.says[0]} ${step.command.at}`,
+    );
+    return [...groups.values()].flatMap(([first, ...others]) => {
+      if (first === undefined) return [];
+      const processes = [first, ...others].flatMap((step) => stoppedBy(step) ?? []);
+      const says =
+        others.length === 0
+          ? first.says
+          : ([first.says[0] === 'do.kill' ? 'do.kill' : 'do.pause', this.words.list(processes)] as const);
+      return { text: this.trigger({ ...first, says }), at: first.command.at };
+    });
+  }
+
+  /** Describes a root cause as a clause in the past tense. */
+  cause({ says }: Pick<RootCause, 'says'>): string {
+    const { happened, inPast, list } = this.words;
+    return says[0] === 'cause.paused'
+      ? happened['do.pause'](this.named(list(says[1].split(', '))))
+      : inPast(this.tell(says));
+  }
+
+  sentences(parts: readonly (string | false | null)[]): string {
+    return this.source.language.tries.sentences(
+      parts
+        .filter((part) => typeof part === 'string')
+        .filter(Boolean)
+        .map(capitalized),
+    );
+  }
+
+  labeled(label: string, text: string): Text {
+    return [strong(this.words.label(label)), ' ', text];
+  }
+}
