@@ -109,6 +109,7 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
 export const TAB_NAMES = [
   'Checks',
   'Log',
+  'Timeline',
   'Messages',
   'Inspector',
   'Rules',
@@ -121,7 +122,7 @@ export const TAB_NAMES = [
 /** The views inside the bottom panel's tabs, by name, each with its tab's name and its own id. */
 const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
   Servers: ['Inspector', 'servers'],
-  Heatmap: ['Inspector', 'heat'],
+  Heatmap: ['Timeline', 'heat'],
   Timeouts: ['Inspector', 'timers'],
   'Another setting or rule': ['What if?', 'variant'],
   'A range of values': ['What if?', 'range'],

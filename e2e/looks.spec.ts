@@ -24,7 +24,8 @@ import { badLabels } from './labels.ts';
 /** Each view that is a tool, with the name of the tool and the `data-view` of its content. */
 const TOOL_VIEWS = [
   ['spacetime', 'Messages', 'spacetime'],
-  ['heat', 'Inspector', 'heat'],
+  ['tracks', 'Timeline', 'tracks'],
+  ['heat', 'Timeline', 'heat'],
   ['recovery', 'Recovery', 'recovery'],
   ['log', 'Log', 'log'],
   ['checks', 'Checks', 'checks'],

@@ -24,14 +24,11 @@ test('a click on a Region offers its actions, and the key of a split is drawn', 
   await expect(commands.filter({ hasText: 'yours' })).toHaveCount(2);
 });
 
-test('on a laptop Servers shows three zones, and Heatmap names its grey', async ({ page }) => {
+test('on a laptop Servers shows three zones', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await openAt(page, 'a-store-dies', '2s');
   const servers = await openTool(page, 'Servers');
   await expect(servers.getByRole('region', { name: 'AZ 3', exact: true })).toBeInViewport({ ratio: 0.99 });
-  const heat = await openTool(page, 'Heatmap');
-  await heat.getByRole('button', { name: 'resolved ts lag' }).click();
-  await expect(heat.getByRole('listitem').first()).toHaveText('not captured');
 });
 
 test('on a laptop a tool opens with half the height, and can have all but the sentence and the playhead', async ({
@@ -85,8 +82,8 @@ test('the views of the whole cluster stay reachable while something is selected'
   const panel = page.getByRole('tabpanel', { name: 'Inspector' });
   for (const size of [LAPTOP, { width: 390, height: 800 }]) {
     await page.setViewportSize(size);
-    await panel.getByRole('button', { name: 'Heatmap' }).click();
-    await expect(panel.locator('[data-view=heat]')).toBeVisible();
+    await panel.getByRole('button', { name: 'Servers' }).click();
+    await expect(panel.locator('[data-view=servers]')).toBeVisible();
     await page.getByRole('tab', { name: 'Inspector' }).click();
     await expect(panel.getByRole('heading', { name: 'Store 2' })).toBeVisible();
   }

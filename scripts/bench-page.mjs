@@ -9,6 +9,7 @@ import { measureLink, measureStart, measureSwitch } from './bench-page/opening.m
 import { measureStories } from './bench-page/playing.mjs';
 import { measureSizes } from './bench-page/sizes.ts';
 import { line } from './bench-page/table.mjs';
+import { measureTracks } from './bench-page/tracks.ts';
 import { measureWhy } from './bench-page/why.mjs';
 import { browserPath } from '../src/playwright/chromium.mjs';
 import { root } from './sources.mjs';
@@ -16,7 +17,7 @@ import { root } from './sources.mjs';
 /**
  * `npm run bench:page`: what the page costs its main thread, in headless Chromium with software rendering, from a local server. Build
  * first. Script is measured in CPU time, and the calibration says how fast the processor is. `BENCH_SECTIONS=visit,link` chooses
- * the sections, and `BENCH_STORIES=large,huge` limits the last two to these stories.
+ * the sections, and `BENCH_STORIES=large,huge` limits the last two to these stories. `BENCH_RUNS=6,hour` limits `tracks` to these runs.
  *
  * Use an idle machine: on a busy one there are fewer frames, and each has more to do. Use `chromium-headless-shell`, too: the full
  * browser starts its own interface beside each page, which adds about 0.5 s to the first message.
@@ -31,6 +32,7 @@ const SECTIONS = {
   why: measureWhy,
   link: measureLink,
   sizes: measureSizes,
+  tracks: measureTracks,
   switch: measureSwitch,
   visit: measureVisit,
   load: measureLoad,

@@ -64,7 +64,7 @@ const UI_ROWS = [
   ['panels', 'streams', 'recovery', 'cluster', 'tries', 'waterfall'],
   ['story'],
   ['breaking'],
-  ['messages', 'rules', 'compare', 'script', 'servers', 'heat', 'scene'],
+  ['messages', 'rules', 'compare', 'script', 'servers', 'scene'],
   ['lesson'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],

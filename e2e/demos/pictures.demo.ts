@@ -4,6 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { must } from '../../src/base/assert.ts';
 import type { DemoOptions } from '../../src/playwright/index.ts';
 import { openDemo } from '../../src/playwright/index.ts';
+import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { TRADE_OFF_DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
 import { expect, open, painted, freshTest as test } from '../helpers.ts';
 
@@ -87,6 +88,20 @@ test('the first screen, with its parts numbered', async ({ page }) => {
         document.body.append(label);
       }, i + 1);
   await keep(page, 'stage');
+});
+
+test('the Timeline', async ({ page }) => {
+  const commands = [
+    { at: '3s', do: 'splitRegion', region: 4, key: 'o' },
+    { at: '4.5s', do: 'transferLeader', region: 2, store: 1 },
+    { at: '6s', do: 'mergeRegion', region: 5, target: 6 },
+    { at: '8s', do: 'kill', process: 'capture-b' },
+    { at: '14s', do: 'kill', process: 'store-3' },
+    { at: '18s', do: 'restart', process: 'store-3' },
+  ];
+  const scenario = { ...libraryDoc('a-store-dies'), beats: [], commands, untilUs: '20s' };
+  await start(page, scenario, { at: '20s', view: 'tracks' });
+  await keep(page, 'timeline', page.locator('.tracks-tool[aria-busy=false]'));
 });
 
 test('the clicks of the tutorial', async ({ page }) => {

@@ -6,7 +6,6 @@ import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
-import type { HeatMapWindow } from '../model/heat.ts';
 import type { Tracks, TracksQuery } from '../model/tracks.ts';
 import type { LagSampleRef } from '../model/waterfall.ts';
 import type { ProcessId, RegionId } from '../model/ids.ts';
@@ -201,8 +200,6 @@ export interface Engine {
   caption(): Caption;
   /** Returns latencies, lags and rates up to the latest time computed (`newest`), even after a seek back. */
   series(from: SimTime, to: SimTime, points: number): SeriesWindow;
-  /** Returns a heat map of the key space over time, up to the latest time computed; empty without the `history` option. */
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow;
   /** Returns the Timeline's tracks for a time range, at most up to the latest time computed. Needs the `history` option. */
   tracks(query: TracksQuery): Tracks;
   /** Returns when the lag was worst for the changefeed or view `only`, or for any if `only` is null. Needs the `history` option. */

@@ -7,7 +7,6 @@ import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame, RunState } from '../model/frame.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
-import type { HeatMapWindow } from '../model/heat.ts';
 import type { Tracks, TracksQuery } from '../model/tracks.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec, UserWriteProgress } from '../model/experiment.ts';
@@ -455,10 +454,6 @@ export class EngineCore implements Omit<
 
   private get recorded(): RunWithMeasurements {
     return { run: this.run, meter: this.past.journal.meter, analysis: this.analysisHistory.analysis };
-  }
-
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatMapWindow {
-    return this.analysisHistory.analysis.heat.window(from, to, columnsMax, bandsMax);
   }
 
   tracks(query: TracksQuery): Tracks {

@@ -80,7 +80,7 @@ export interface RaftideApi {
   select(ref: EntityRef | null): Promise<true>;
   /**
    * Selects a time range in the chart and resolves with its table; null clears the range and its zoom. The times are as for `seek`. A
-   * playhead before the range's end moves there. With `zoom` the range fills the chart.
+   * playhead before the range's end moves there. With `zoom` the range fills the chart and the Timeline.
    */
   selectRange(range: RangeSelection | null): Promise<Result<RangeTable | null>>;
   /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
@@ -102,12 +102,12 @@ export interface ShowOptions {
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
   /**
    * What to show: a part of the cluster drawing, a table, or one of the tools below the drawing. `spacetime` opens Messages with all
-   * messages, while `messages` prefers those of the last action.
+   * messages, while `messages` prefers those of the last action. `tracks` is the Timeline, and `heat` is its Heatmap.
    */
   readonly view?:
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
     | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant' | 'tries')
-    | ('range' | 'script' | 'servers' | 'heat' | 'timers' | 'recovery' | 'console');
+    | ('range' | 'script' | 'servers' | 'tracks' | 'heat' | 'timers' | 'recovery' | 'console');
   /** The picture to draw in place of the page's own, as a caption would choose it, until it is set to null or another run is opened. */
   readonly picture?: PictureId | CaptionPicture | null;
   /** Text that replaces the page's description of the run, until it is set to null or another run is opened. */

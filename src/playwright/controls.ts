@@ -36,8 +36,13 @@ export class Controls {
     });
   }
 
-  /** Leaves an open lesson for the full story view, because a lesson has no action buttons and its cluster drawing ignores clicks. */
+  /**
+   * Makes the action buttons and the cluster drawing usable. A lesson has no action buttons and its drawing ignores clicks, and in a low
+   * window the Timeline covers both.
+   */
   async showEverything(): Promise<void> {
+    const shrink = this.page.locator('.dock[data-tall]:has(.tracks-tool) .dock-tabs > [aria-pressed]');
+    if (await shrink.isVisible()) await shrink.click();
     if ((await this.page.locator('[data-lesson]').count()) === 0) return;
     await this.raftide.show({ look: 'story' });
     await this.settle();
@@ -87,9 +92,16 @@ export class Controls {
       .evaluateAll((arrows) => arrows.map(({ ariaLabel }) => ariaLabel ?? ''));
   }
 
+  /** Waits until the page has settled and, if the Timeline is open, until that is drawn. It loads on first use, and fetches its own data. */
+  async timelineDrawn(): Promise<void> {
+    await this.settle();
+    if (await this.page.locator('#tab-tracks[aria-selected=true]').isVisible())
+      await this.page.locator('.tracks-tool[aria-busy=false]').waitFor({ timeout: this.timeoutMs });
+  }
+
   /** Waits until a chart on the page shows the selected range, whose controls and table load on first use. */
   async rangeDrawn(): Promise<void> {
-    await this.settle();
+    await this.timelineDrawn();
     if (await this.page.locator('[data-seeker] ~ .chart-title').isVisible())
       await this.page.locator('.range-buttons').first().waitFor({ timeout: this.timeoutMs });
   }

@@ -89,7 +89,7 @@ export class Demo {
     }
     const showResult = await this.raftide.show(wanted);
     if (!showResult.ok) throw new DemoError(showResult.error);
-    await this.controls.settle();
+    await this.controls.timelineDrawn();
   }
 
   /** Shows your text in place of the page's narration, until the next action or `null`, and leaves time to read it. */
@@ -215,7 +215,7 @@ export class Demo {
 
   /**
    * Selects a time range of the chart, such as `'3.8s'` to `'5.5s'`, and returns its table as numbers. With `zoom` the range fills the
-   * chart.
+   * chart and the Timeline.
    */
   async selectRange(
     from: string,

@@ -122,7 +122,12 @@ function placeFlags(pen: Pen): Flag[] {
     }
     const fitting = rooms.findIndex((room) => room >= w);
     // Nothing is to the left of the first pole, so its label can go there too.
-    if (index === groups.length - 1 && fitting !== 0 && w + 8 < x - pen.left && x <= (limits[0] ?? 0))
+    if (
+      index === groups.length - 1 &&
+      fitting !== 0 &&
+      w + 16 < x - pen.width(pen.labels.actions, FONTS.name) &&
+      x <= (limits[0] ?? 0)
+    )
       return { ...unlabeled, text: whole, textX: x - w - 4 };
     const lane = fitting < 0 ? rooms.indexOf(Math.max(...rooms)) : fitting;
     const text = pen.fitted([whole], rooms[lane] ?? 0, FONTS.strong);

@@ -46,7 +46,7 @@ export function peakOf(lines: LagLines, range: TimeRange): LagPoint | null {
 export function topOfScale(highestUs: number, isAbnormal: boolean): number {
   const us = Math.max(US_PER_MS, highestUs * (isAbnormal ? 1 : CALM_HEADROOM));
   const unitUs = us > 120_000_000 ? 60_000_000 : 1;
-  return unitUs * roundUpToNiceNumber(us / unitUs, [1, 1.5, 2, 2.5, 3, 4, 5, 6, 8]);
+  return unitUs * roundUpToNiceNumber(us / unitUs, [1, 1.2, 1.5, 2, 2.5, 3, 3.5, 4, 5, 6, 7, 8]);
 }
 
 /** Draws a lag as an area above `base`, in which `topUs` is `h` high. The `late` periods get the color of an abnormal lag. */

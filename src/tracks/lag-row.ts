@@ -127,7 +127,8 @@ function textsOf({ sheet: { words }, labels }: Pen, holds: readonly Hold[]): str
 
 function drawHolds(pen: Pen, { id, name, holds, spikes }: LagTrack, y: number): void {
   const lane = new LabelLane(pen.left, pen.sheet.width);
-  for (const [rank, group] of groupsOf(holds.filter((hold) => pen.shows(hold))).entries()) {
+  const shown = holds.filter((hold) => pen.shows(hold));
+  for (const [rank, group] of groupsOf(shown).entries()) {
     const [first, last] = [group[0], group.at(-1)] as [Hold, Hold];
     const period = { from: first.from, to: last.to };
     const box = pen.boxOf(period, y + 1, 3);
@@ -141,9 +142,16 @@ function drawHolds(pen: Pen, { id, name, holds, spikes }: LagTrack, y: number): 
     const free = rank < LABELED_MAX ? lane.freeAround(box.x + box.w / 2) : null;
     if (free === null) continue;
     // A label starts below its bar if there is room, and otherwise moves left, but stays in touch with the bar.
-    const [left, right] = [free[0] + (free[0] > pen.left ? 6 : 0), free[1] - 6];
     const texts = textsOf(pen, group);
     const font = first.isFailure ? FONTS.strong : FONTS.label;
+    const left = free[0] + (free[0] > pen.left ? 6 : 0);
+    // It also leaves the next failure room for its own label, if it can.
+    const next = shown.find(({ from, isFailure }) => isFailure && from >= period.to);
+    const politePx = next === undefined ? Infinity : pen.x(next.from) - 12;
+    const right = Math.min(
+      free[1] - 6,
+      pen.firstFitting(texts, politePx - left, font) === '' ? Infinity : politePx,
+    );
     const text = first.isFailure
       ? pen.fitted(texts, right - left, font)
       : pen.firstFitting(texts, right - left);

@@ -60,9 +60,12 @@ export interface TracksLayout extends Pick<Sheet, 'range' | 'width' | 'plot'> {
   readonly body: Part;
   readonly foot: Part;
   readonly rows: readonly PlacedRow[];
+  readonly highlighted: ReadonlySet<TrackId>;
 }
 
-const HEADING_PX = 17;
+const HEADING_PX = 16;
+/** The space above a group without a heading. */
+const GAP_PX = 3;
 /** Below this width, the margins get narrower, and the names lose their details. */
 const NARROW_PX = 560;
 const MARGINS_PX = { wide: { names: 150, scales: 54 }, narrow: { names: 66, scales: 48 } };
@@ -119,6 +122,7 @@ export function layoutTracks(tracks: Tracks, options: TracksLayoutOptions): Trac
     body,
     foot,
     rows: body.rows,
+    highlighted,
   };
 }
 
@@ -138,7 +142,7 @@ function groupsOf(
     { heading: { names: () => [labels.views], notes: [labels.viewsNote] }, rows: lagRows(true) },
     regionGroup(tracks, range, labels),
     map,
-    ...serverGroups(tracks, range, words),
+    ...serverGroups(tracks, range, words, highlighted),
   ].filter(({ rows }) => rows.length > 0);
 }
 
@@ -169,7 +173,7 @@ function plotOf(groups: readonly RowGroup[], width: number, measure: Sheet['meas
 function heightOf(groups: readonly RowGroup[], size: keyof Row['height']): number {
   return groups
     .flatMap(({ heading, rows }) => [
-      heading === null ? 0 : HEADING_PX,
+      heading === null ? GAP_PX : HEADING_PX,
       ...rows.map(({ height }) => height[size]),
     ])
     .reduce((sum, each) => sum + each, 0);
@@ -218,18 +222,15 @@ function drawBody(
   const rows: PlacedRow[] = [];
   let y = 0;
   for (const group of groups) {
-    if (group.heading !== null) {
-      const pen = new Pen(sheet);
-      drawHeading(pen, group.heading, group.rows.length, y);
-      pens.push(pen);
-      y += HEADING_PX;
-    }
+    const headingPen = new Pen(sheet);
+    if (y > 0 || group.heading !== null)
+      headingPen.path(PAINTS.baseline, linePath(0, y + 1.5, sheet.width, y + 1.5));
+    if (group.heading !== null) drawHeading(headingPen, group.heading, group.rows.length, y);
+    pens.push(headingPen);
+    y += group.heading === null ? GAP_PX : HEADING_PX;
     for (const row of group.rows) {
       const [pen, h] = [new Pen(sheet), heightOfRow(row)];
-      if (highlighted.has(row.id)) {
-        back.rect(PAINTS.highlight, { x: 0, y, w: sheet.width, h });
-        back.rect({ color: 'accent' }, { x: 0, y, w: 2, h });
-      }
+      if (highlighted.has(row.id)) drawHighlight(back, row.id, y, h);
       drawName(pen, row, y, h, highlighted.has(row.id));
       row.draw(pen, y, h);
       pens.push(pen);
@@ -251,9 +252,17 @@ function drawBody(
   };
 }
 
+function drawHighlight(pen: Pen, id: TrackId, y: number, h: number): void {
+  const { culprits } = pen.sheet.tracks;
+  pen.rect(PAINTS.highlight, { x: 0, y, w: pen.sheet.width, h });
+  pen.rect({ color: 'accent' }, { x: 0, y, w: 2, h });
+  // The period in which the selected lag built up is darker.
+  if (culprits?.tracks.includes(id) === true && pen.shows(culprits))
+    pen.rect({ ...PAINTS.highlight, opacity: 0.12 }, pen.boxOf(culprits, y, h));
+}
+
 function drawHeading(pen: Pen, heading: NonNullable<RowGroup['heading']>, shown: number, top: number): void {
-  const y = top + HEADING_PX / 2 + 2;
-  pen.path(PAINTS.baseline, linePath(0, top + 1.5, pen.sheet.width, top + 1.5));
+  const y = top + HEADING_PX / 2 + 1;
   const style = { font: FONTS.strong, color: 'ink3', isBacked: true } as const;
   const name = pen.firstFitting(heading.names(shown), pen.right / 2, style.font);
   const x = Math.max(pen.left + 4, 4 + pen.text(name, 4, y, style) + 8);

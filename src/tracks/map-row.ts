@@ -75,7 +75,7 @@ function scaleOf(pen: Pen, map: RegionMap, measure: MapMeasure): (cell: number) 
   }
   const [lateUs, highestUs] = [highestOf(map.lateUs), highestOf(map.lags)];
   const normal: LegendItem = { color: 's1', opacity: 0.16, text: labels.normalLag(briefly(lateUs)) };
-  const notCaptured = { color: 'ink3', opacity: 0.12, text: labels.notCaptured } as const;
+  const notCaptured = { color: 'ink3', opacity: 0.06, text: labels.notCaptured } as const;
   if (map.lags.some((us) => us >= 0)) pen.explain(normal);
   const isLate = (us: number, cell: number) => us > (map.lateUs[Math.floor(cell / map.bands.length)] ?? 0);
   const stepUs = (highestUs - Math.min(lateUs, highestUs / 2)) / STEPS.length;
@@ -103,7 +103,7 @@ function draw(
   const bandPx = height / bands.length;
   const xOf = (column: number) => pen.x(Math.min(from + column * columnUs, pen.sheet.tracks.until));
   // Rounding the edges to whole pixels leaves no seams between the cells.
-  const yOf = (band: number) => (bandPx < 1 ? top + band * bandPx : Math.round(top + band * bandPx));
+  const yOf = (band: number) => Math.round(top + band * bandPx);
   /** Calls `visit` for each run of columns in a band for which `valueOf` is the same and not null. */
   const eachRun = <T>(
     band: number,
@@ -122,7 +122,7 @@ function draw(
   };
   const itemOf = scaleOf(pen, map, measure);
   for (let band = 0; band < bands.length; band++) {
-    const [y, h] = [yOf(band), yOf(band + 1) - yOf(band)];
+    const [y, h] = [yOf(band), Math.max(1, yOf(band + 1) - yOf(band))];
     eachRun(band, itemOf, (item, x, w) => {
       pen.rect(
         { color: item.color, ...(item.opacity !== undefined && { opacity: item.opacity }) },

@@ -16,6 +16,8 @@ import type { Glyph } from './shapes.ts';
 const ALL_LABELS_US = 3 * US_PER_S;
 /** Of several events within this distance, only the most important is drawn. */
 const GLYPH_SPACING_PX = 7;
+/** How far the curve of a fork or a join swings out. */
+const FORK_PX = 8;
 
 /** The Regions' tracks: a band of leaders under the area of the resolved-ts lag. All have the same scale. */
 export function regionGroup(tracks: Tracks, range: TimeRange, labels: TrackLabels): RowGroup {
@@ -40,7 +42,7 @@ export function regionGroup(tracks: Tracks, range: TimeRange, labels: TrackLabel
         if ((peaks[i] ?? -1) >= 0)
           pen.scaleText(
             briefly(peaks[i] ?? 0),
-            base,
+            base + LINE_PX / 2,
             isLate(region) ? { color: 'ink', font: FONTS.strong } : undefined,
           );
         drawLeaders(pen, region, base);
@@ -159,6 +161,13 @@ function drawEvents(pen: Pen, region: RegionTrack, top: number, base: number): v
     if (event.kind !== 'cdc.unsubscribed') pen.explain(looks);
     lane.take(x - 2, x + 2);
   }
+  // Keep the labels off the forks and joins that pass through this track.
+  for (const other of sheet.tracks.regions) {
+    if (other.splitFrom === region.region)
+      lane.take(pen.x(other.from) - FORK_PX - 1, pen.x(other.from) - FORK_PX + 3);
+    if (other.mergedInto === region.region)
+      lane.take(pen.x(other.to) + FORK_PX - 3, pen.x(other.to) + FORK_PX + 1);
+  }
   const spanUs = sheet.range.to - sheet.range.from;
   for (const { at, x, looks } of drawn.filter((each) => spanUs <= ALL_LABELS_US || each.looks.rank === 0)) {
     const texts = spanUs <= ALL_LABELS_US ? [`${looks.label} · ${pen.time(at)}`, looks.label] : [looks.label];
@@ -178,7 +187,7 @@ export function drawForksAndJoins(
   const connect = (own: RegionTrack, at: SimTime, other: number, side: -1 | 1, text: string) => {
     const [x, y, otherY] = [pen.x(at), middleOf(own.id), middleOf(regionTrackId(other))];
     if (y === undefined || !pen.showsTime(at)) return;
-    const bend = Math.min(8, side < 0 ? x - pen.left : pen.right - x) * side;
+    const bend = Math.min(FORK_PX, side < 0 ? x - pen.left : pen.right - x) * side;
     if (otherY !== undefined) {
       const edge = otherY - (Math.sign(otherY - y) * LINE_PX) / 2;
       const curve = `M${px(x)} ${px(y)}q${px(bend)} 0 ${px(bend)} ${Math.sign(otherY - y) * 8}V${px(edge)}`;

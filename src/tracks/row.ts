@@ -17,7 +17,7 @@ export interface Row {
   readonly draw: (pen: Pen, y: number, h: number) => void;
 }
 
-/** Tracks under one heading. The first group has none. */
+/** Tracks that belong together. Those that explain themselves need no heading. */
 export interface RowGroup {
   readonly heading: {
     /** Returns the heading's names, longest first, given how many of its tracks are shown. */

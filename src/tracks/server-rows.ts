@@ -1,6 +1,7 @@
+import type { ZoneId } from '../model/ids.ts';
 import type { TimeRange } from '../model/range.ts';
 import type { SimTime } from '../model/time.ts';
-import type { ServerState, ServerTrack, Tracks } from '../model/tracks.ts';
+import type { ServerState, ServerTrack, TrackId, Tracks } from '../model/tracks.ts';
 import { withDisplayNames } from '../model/log.ts';
 import { PAINTS, storeColorOf } from './colors.ts';
 import type { TrackWords } from './labels.ts';
@@ -12,34 +13,98 @@ import type { Paint } from './shapes.ts';
 
 /** The height of the lane for a clock that drifts or jumps. */
 const CLOCK_PX = 16;
+/** With more stores than this, the healthy ones of each zone share one track. */
+const STORE_TRACKS_MAX = 6;
 const HEALTHY: Paint = { color: 'ink3', opacity: 0.1 };
 
 /** The tracks of the stores, of the captures, and of the other servers that were disturbed. */
-export function serverGroups(tracks: Tracks, range: TimeRange, words: TrackWords): RowGroup[] {
+export function serverGroups(
+  tracks: Tracks,
+  range: TimeRange,
+  words: TrackWords,
+  highlighted: ReadonlySet<TrackId>,
+): RowGroup[] {
   const { labels } = words;
-  const group = (name: string, note: string, has: (server: ServerTrack) => boolean, scale?: string) => ({
-    heading: { names: () => [name], notes: [note], ...(scale !== undefined && { scale }) },
-    rows: tracks.servers.filter(has).map((server) => serverRow(server, tracks, range, words)),
+  const rowsOf = (servers: readonly ServerTrack[]) =>
+    servers.map((each) => serverRow(each, tracks, range, words));
+  const stores = tracks.servers.filter(({ kind }) => kind === 'store');
+  const storeRows = [...Map.groupBy(stores, ({ az }) => az)].flatMap(([az, ofZone]) => {
+    const quiet = ofZone.filter((store) => isQuiet(store, range) && !highlighted.has(store.id));
+    if (stores.length <= STORE_TRACKS_MAX || quiet.length < 2) return rowsOf(ofZone);
+    const others = rowsOf(ofZone.filter((store) => !quiet.includes(store)));
+    return [...others, quietStoresRow(az, quiet, others.length > 0, tracks, words)];
   });
   return [
-    group(labels.stores, labels.storesNote, ({ kind }) => kind === 'store', labels.clock),
-    group(labels.captures, labels.capturesNote, ({ kind }) => kind === 'capture'),
-    group(labels.otherServers, '', ({ kind }) => kind !== 'store' && kind !== 'capture'),
+    {
+      heading: { names: () => [labels.stores], notes: [labels.storesNote], scale: labels.clock },
+      rows: storeRows,
+    },
+    { heading: null, rows: rowsOf(tracks.servers.filter(({ kind }) => kind === 'capture')) },
+    {
+      heading: null,
+      rows: rowsOf(tracks.servers.filter(({ kind }) => kind !== 'store' && kind !== 'capture')),
+    },
   ];
 }
 
+function hasClockChanges({ jumps, clock }: ServerTrack): boolean {
+  return jumps.length > 0 || clock.some(({ fromUs, toUs }) => fromUs !== toUs);
+}
+
+/** True if a store was healthy throughout a range. */
+function isQuiet(store: ServerTrack, range: TimeRange): boolean {
+  const [state, next] = store.states;
+  return (
+    state !== undefined &&
+    next === undefined &&
+    state.from <= range.from &&
+    paintOf(state) === HEALTHY &&
+    !hasClockChanges(store)
+  );
+}
+
+function zoneNameOf(az: ZoneId, { zones }: Tracks, words: TrackWords): string {
+  return words.zone(zones.find(({ id }) => id === az) ?? { id: az, name: az });
+}
+
+/** One track for the healthy stores of a zone. */
+function quietStoresRow(
+  az: ZoneId,
+  stores: readonly ServerTrack[],
+  areOthers: boolean,
+  tracks: Tracks,
+  words: TrackWords,
+): Row {
+  const { labels } = words;
+  const id = `az:${az}`;
+  const period = { from: 0, to: tracks.until };
+  const text = `${labels.up}: ${labels.storeList(stores.map(({ store }) => store))}`;
+  return {
+    id,
+    names: [...(areOthers ? [labels.otherStores(stores.length)] : []), labels.storeCount(stores.length)],
+    detail: zoneNameOf(az, tracks, words),
+    height: { least: LINE_PX + 2, usual: LINE_PX + 4, most: LINE_PX + 7 },
+    interest: 0,
+    draw(pen, y, h) {
+      const box = pen.boxOf(period, y + (h - LINE_PX) / 2, LINE_PX);
+      pen.band(box, HEALTHY, [text, labels.up]);
+      pen.event(box, id, period, () => ({ title: text }));
+    },
+  };
+}
+
 function serverRow(server: ServerTrack, tracks: Tracks, range: TimeRange, words: TrackWords): Row {
-  const { id, process, store, az, cluster, clock, jumps, states } = server;
-  const hasClockLane = jumps.length > 0 || clock.some(({ fromUs, toUs }) => fromUs !== toUs);
+  const { id, process, store, az, cluster, states } = server;
+  const hasClockLane = hasClockChanges(server);
   const clockPx = hasClockLane ? CLOCK_PX : 0;
-  const zone = words.zone(tracks.zones.find((each) => each.id === az) ?? { id: az, name: az });
+  const zone = zoneNameOf(az, tracks, words);
   const name = store === 0 ? withDisplayNames(process) : words.labels.store(store);
   const isTroubled = states.some(({ health, faults }) => health !== 'up' || faults.length > 0);
   const changes = states.filter(({ from }) => from > range.from).length;
   return {
     id,
     names: [capitalized(name), ...(store === 0 ? [] : [`S${store}`])],
-    detail: cluster === 'recovery' ? `${zone}, ${words.labels.downstream}` : zone,
+    detail: cluster === 'recovery' ? words.labels.downstream : zone,
     ...(store !== 0 && cluster === 'upstream' && { swatch: storeColorOf(tracks, store).color }),
     height: { least: LINE_PX + 2 + clockPx, usual: LINE_PX + 4 + clockPx, most: LINE_PX + 7 + clockPx },
     interest: 12 * Number(isTroubled) + 6 * Number(hasClockLane) + Math.min(2, changes),
@@ -47,12 +112,12 @@ function serverRow(server: ServerTrack, tracks: Tracks, range: TimeRange, words:
       const bandY = y + clockPx + (h - clockPx - LINE_PX) / 2;
       for (const state of states.filter((each) => pen.shows(each))) {
         const box = pen.boxOf(state, bandY, LINE_PX);
-        const parts = partsOf(state, server, words);
+        const parts = partsOf(state, words);
         const texts = parts.map((_, i) => parts.slice(0, parts.length - i).join(' · '));
         const paint = paintOf(state);
         // A fault's description is long, so it is the one text that may be cut short.
-        const cut = paint === PAINTS.fault ? [pen.fitted(texts, box.w - 8)] : [];
-        pen.band(box, paint, [...texts, ...cut]);
+        const cut = paint === PAINTS.fault ? pen.fitted(texts.slice(0, 1), box.w - 8) : '';
+        pen.band(box, paint, cut === '' ? texts : [cut]);
         pen.event(box, id, state, () => ({ title: texts[0] ?? '' }));
       }
       const offsetUs = offsetAt(server, Math.min(range.to, tracks.until));
@@ -64,22 +129,21 @@ function serverRow(server: ServerTrack, tracks: Tracks, range: TimeRange, words:
 }
 
 /** Describes a state, the most important part first. */
-function partsOf(state: ServerState & TimeRange, { states }: ServerTrack, words: TrackWords): string[] {
-  const { health, faults, store, capture } = state;
+function partsOf({ health, faults, store, capture }: ServerState, words: TrackWords): string[] {
   const { labels } = words;
+  const isTroubled = health !== 'up' || faults.length > 0;
   const parts = [
-    ...(health === 'up' ? [] : [labels[health]]),
+    health !== 'up' && labels[health],
+    capture?.hasLease === false && labels.noLease,
+    capture?.hasLease === true && isTroubled && labels.leaseHeld,
     ...faults.map((fault) => words.say(fault)),
-    ...(store === undefined || store.service === 'Up' ? [] : [store.service]),
-    ...(store?.evicted === true ? [labels.evicted] : []),
-  ];
-  if (capture === undefined) return parts.length === 0 ? [labels.up] : parts;
-  const hadLease = states.some(({ to, capture: earlier }) => to <= state.from && earlier?.hasLease === true);
-  if (!capture.hasLease) parts.push(hadLease && health !== 'up' ? labels.leaseExpired : labels.noLease);
-  else if (health !== 'up') parts.push(labels.leaseHeld);
-  if (health === 'down') return parts;
-  const roles = [...(capture.isOwner ? [labels.owner] : []), ...(capture.isDrained ? [labels.drained] : [])];
-  return [...parts, ...roles, labels.spans(capture.spans)];
+    store !== undefined && store.service !== 'Up' && store.service,
+    store?.evicted === true && labels.evicted,
+    capture?.isOwner === true && labels.owner,
+    capture?.isDrained === true && labels.drained,
+    capture !== undefined && health !== 'down' && labels.spans(capture.spans),
+  ].filter((part) => part !== false);
+  return parts.length === 0 ? [labels.up] : parts;
 }
 
 function paintOf({ health, faults, store, capture }: ServerState): Paint {

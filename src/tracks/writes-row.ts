@@ -21,18 +21,19 @@ export function writesRow(labels: TrackLabels): Row {
     id: ID,
     names: [labels.writes, labels.writesBriefly],
     detail: labels.logScale,
-    height: { least: 40, usual: 56, most: 84 },
+    height: { least: 38, usual: 56, most: 84 },
     interest: ESSENTIAL,
     draw,
   };
 }
 
-/** Returns the powers of ten that span the latencies, at least three. */
-function decadesOf(latencies: readonly number[]): number[] {
-  const decades = [Math.min(...latencies) < US_PER_MS ? US_PER_MS / 10 : US_PER_MS];
-  const highest = Math.max(100 * US_PER_MS, ...latencies);
-  for (let us = decades[0] as number; us < highest;) decades.push((us *= 10));
-  return decades;
+/** Returns a logarithmic scale for some latencies: its ends, and the powers of ten between them. */
+function scaleOf(latencies: readonly number[]): { low: number; high: number; ticks: number[] } {
+  const low = Math.min(...latencies) < US_PER_MS ? US_PER_MS / 10 : US_PER_MS;
+  const high = Math.max(100 * US_PER_MS, ...latencies);
+  const ticks: number[] = [];
+  for (let us = low; us <= high; us *= 10) ticks.push(us);
+  return { low, high, ticks };
 }
 
 function draw(pen: Pen, top: number, height: number): void {
@@ -40,24 +41,24 @@ function draw(pen: Pen, top: number, height: number): void {
   const { legend } = pen.labels;
   const quick = writes.quick.filter(({ at }) => pen.showsTime(at));
   const slow = writes.slow.filter(({ at, to }) => pen.shows({ from: at, to }));
-  const decades = decadesOf([
+  const { low, high, ticks } = scaleOf([
     ...quick.flatMap((each) => [each.leastUs, each.mostUs]),
     ...slow.map(latencyOf),
   ]);
-  const [low = 1] = decades;
-  const [base, h] = [top + height - 6, height - 13];
-  const yOf = (us: number) => base - (ln(Math.max(1, us / low)) / ln(10) / (decades.length - 1)) * h;
-  const stride = Math.ceil((LINE_PX - 2) / (h / (decades.length - 1)));
-  for (const us of decades.filter((_, i) => (decades.length - 1 - i) % stride === 0)) {
+  const [base, h] = [top + height - 7, height - 14];
+  const yOf = (us: number) => base - (ln(Math.max(1, us / low)) / ln(high / low)) * h;
+  const stride = Math.ceil((LINE_PX - 2) / (base - yOf(10 * low)));
+  for (const us of ticks.filter((_, i) => (ticks.length - 1 - i) % stride === 0)) {
     pen.path(PAINTS.grid, linePath(pen.left, yOf(us), pen.right, yOf(us)));
     pen.scaleText(us >= 100_000_000 ? `${us / 1_000_000} s` : briefly(us), yOf(us));
   }
 
-  for (const { at, leastUs, mostUs } of quick)
-    pen.rect(
-      { color: 'ink3', opacity: 0.7 },
-      { x: pen.x(at) - 1, y: yOf(mostUs) - 1, w: 2, h: yOf(leastUs) - yOf(mostUs) + 2 },
-    );
+  // A few writes get larger dots, which would merge if there were many.
+  const dotPx = quick.length * 12 < pen.sheet.plot.w ? 3.5 : 2;
+  for (const { at, leastUs, mostUs } of quick) {
+    const [x, y] = [pen.x(at) - dotPx / 2, yOf(mostUs) - dotPx / 2];
+    pen.rect({ color: 'ink3', opacity: 0.7 }, { x, y, w: dotPx, h: yOf(leastUs) - yOf(mostUs) + dotPx });
+  }
   const read = (at: number): Reading | null => {
     const distance = (each: (typeof quick)[number]) => Math.abs(pen.x(each.at) - pen.x(at));
     const [near] = quick.filter((each) => distance(each) < 5).sort((a, b) => distance(a) - distance(b));

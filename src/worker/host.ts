@@ -395,8 +395,6 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   sorter: EngineCalls['sorter'] = async (...args) => this.engine.sorter(...args);
   delivered: EngineCalls['delivered'] = async (after, preferred) => this.engine.delivered(after, preferred);
   tracks: EngineCalls['tracks'] = async (query) => this.engine.tracks(query);
-  heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
-    this.engine.heat(from, to, columnsMax, bandsMax);
   spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => {
     const { messageSummarizer, isNewEventKind } = await flows();
     return this.engine.spaceTime(from, to, region, messageSummarizer(), isNewEventKind);

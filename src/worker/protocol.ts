@@ -14,7 +14,6 @@ import type { EntityRef, Inspection } from '../model/inspection.ts';
 import type { LogWindow } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { TimeAxisMark, SeriesWindow } from '../model/series.ts';
-import type { HeatMapWindow } from '../model/heat.ts';
 import type { Tracks, TracksQuery } from '../model/tracks.ts';
 import type {
   CaptionTimes,
@@ -201,8 +200,6 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   tracks(query: TracksQuery): Promise<Tracks>;
   /** Plays a run from its start, independently of the loaded run, for its incident report; null if it has no incident. Its progress is the fraction done. */
   postmortem(request: PostmortemRequest, budgetMs: number): Promise<Slice<Result<Postmortem | null>, number>>;
-  /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
-  heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatMapWindow>;
   /**
    * Returns a time range of the run as a space-time diagram, up to what has been computed. A batch of Raft messages that contains one for
    * `region` is shown as that message.

@@ -22,7 +22,8 @@ import { layoutFlags } from '../../src/ui/builder/layout-flags.ts';
 import { recordingCanvas, TEST_PALETTE } from '../../src/ui/chart/testing.ts';
 import thumbnails from '../../src/ui/course/gallery/thumbnails.json?raw';
 import { readRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
-import { layoutHeatMap } from '../../src/ui/heat/layout-heat.ts';
+import { ENGLISH_TRACK_WORDS } from '../../src/tracks/english.ts';
+import { layoutTracks } from '../../src/tracks/layout.ts';
 import { layoutFlow } from '../../src/ui/messages/flow/layout.ts';
 import {
   makeArrowColumn,
@@ -173,14 +174,19 @@ test('the picture of any story', async () => {
   }
 });
 
-test('all messages, and the heatmap', async () => {
+test('all messages, and the Timeline', async () => {
   const { engine, frame } = runOf('a-store-dies', 0.5);
-  const [diagram, heat] = [engine.spaceTime(0.45 * S, frame.at), engine.heat(0, frame.at, 50, 20)];
+  const diagram = engine.spaceTime(0.45 * S, frame.at);
+  const forms = (['tracks', 'map'] as const).map((form) =>
+    engine.tracks({ from: 0, to: frame.at, columns: 50, form }),
+  );
   const filter = { region: null, process: null, hidden: [], familiesOff: [], showsPd: true };
   const input = { diagram, filter, processes: frame.processes, replicas: [], cursor: frame.at };
   await expectToEndForAnySize(({ w, h }) => [
     layoutSpaceTime({ ...input, width: w, height: h }),
-    layoutHeatMap(heat, 'writes', w, h),
+    forms.map((tracks) =>
+      layoutTracks(tracks, { width: w, height: h, overflow: 'omit', words: ENGLISH_TRACK_WORDS }),
+    ),
   ]);
 });
 

@@ -12,4 +12,6 @@ export const OTHER_CHOICES: Required<PartialDisplayChoices> = {
   showsAllMessages: true,
   range: { from: 50_000, to: 150_000 },
   zoom: { from: 20_000, to: 180_500 },
+  tracksZoom: { from: 10_000, to: 120_250 },
+  mapMeasure: 'leader',
 };

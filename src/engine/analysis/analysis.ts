@@ -13,7 +13,6 @@ import type { TimeAxisMark } from '../../model/series.ts';
 import { isReadClient } from '../../model/reads.ts';
 import { hasSyncpointsOrRedo } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -41,14 +40,12 @@ import {
 } from '../recovery/index.ts';
 import { StreamStats } from '../streaming/index.ts';
 import type { CheckResults } from './check-results.ts';
-import { HeatMapRecorder } from './heat.ts';
 import { ImportedRegionCounter } from './imported-counter.ts';
 import { CheckRunner } from './check-runner.ts';
 import { CrossZoneLagMeter } from './cross-zone-lag.ts';
 import { MetricSeries } from './series.ts';
 import { TransactionMeter } from './transactions.ts';
 import { RunTotals } from './totals.ts';
-import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { SinkBacklogs } from './sink-backlogs.ts';
 import { WriteTracker } from './write-tracker.ts';
@@ -73,7 +70,6 @@ const INCIDENTS_MAX = 500;
 export class RunAnalysis {
   readonly judges: CheckRunner;
   readonly series: MetricSeries;
-  readonly heat: HeatMapRecorder;
   readonly totals: RunTotals;
   /** Answered operations, and the latencies of change capture and of replication. Collected only for the web UI. */
   readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', SketchedTimeSeries>>;
@@ -141,7 +137,6 @@ export class RunAnalysis {
       this.streams = scenario.cluster.streaming === undefined ? null : new StreamStats(scenario);
       this.beats = CaptionTracker.of(scenario.beats);
       this.series = new MetricSeries();
-      this.heat = new HeatMapRecorder();
       this.totals = new RunTotals();
       this.collector = new MetricsCollector(hasRawKeys(scenario));
       this.alerts = new AlertEvaluator(configDeviationsOf(scenario.config).factor);
@@ -157,7 +152,6 @@ export class RunAnalysis {
     this.streams = from.streams?.clone() ?? null;
     this.beats = from.beats.clone();
     this.series = from.series.clone();
-    this.heat = from.heat.clone();
     this.totals = from.totals.clone();
     this.collector = from.collector.clone();
     this.alerts = from.alerts.clone();
@@ -188,7 +182,6 @@ export class RunAnalysis {
     this.collector.observe(event);
     this.streams?.observe(at, event);
     this.transactions.observe(record, this.judges.shared.txns);
-    if (this.forPage) this.heat.observe(event);
     this.backlogs.observe(record);
     if (this.scenario.cluster.recovery !== null) {
       this.writes.observe(event, (write) => this.onEffective(write, at));
@@ -246,11 +239,7 @@ export class RunAnalysis {
       this.collector.sample(world);
       this.alerts.sample(world, this.collector);
     }
-    if (this.forPage) {
-      this.backlogs.sample(run);
-      const pdNowUs = pdTimeUs(world);
-      this.heat.sample(now, (ts) => Math.max(0, tsLagUs(pdNowUs, ts)) / US_PER_MS);
-    }
+    if (this.forPage) this.backlogs.sample(run);
     for (const { ageUs } of changefeedLags(run).values()) this.series.onLags(now, resolvedUs, ageUs);
     if (checkpointUs < 0) return;
     if (resolvedUs >= 0) this.totals.resolvedLag.add(resolvedUs);

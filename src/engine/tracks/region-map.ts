@@ -122,11 +122,12 @@ function addLeaders(
   const byId = new Map<RegionId, RegionHistory>(histories.map((history) => [history.id, history]));
   for (let cell = 0; cell < regions.length; cell++) {
     const end = from + (Math.floor(cell / startKeys.length) + 1) * columnUs;
-    leaders[cell] = byId.get(regions[cell] as number)?.leaders.valueAt(end)?.store ?? 0;
+    leaders[cell] = byId.get(regions[cell] as number)?.leaders.valueAt(end - 1)?.store ?? 0;
   }
-  for (const { id, ranges, leaders: log, end } of histories)
+  for (const { id, bornAt, ranges, leaders: log, end } of histories)
     for (const period of log.periods(grid, end?.at ?? until)) {
-      const range = period.store === 0 ? ranges.valueAt(period.from) : undefined;
+      // Every Region begins with an election, which would otherwise fill a whole column.
+      const range = period.store === 0 && period.from > bornAt ? ranges.valueAt(period.from) : undefined;
       if (range === undefined) continue;
       const { first: [firstBand = 0] = [], last: [lastBand = 0] = [] } = bandsOf([range], startKeys);
       const first = Math.max(0, Math.floor((period.from - from) / columnUs));

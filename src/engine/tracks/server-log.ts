@@ -14,6 +14,7 @@ import { etcdLeases } from '../servers/etcd.ts';
 import { pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 import { limitLogs, StepLog } from './step-log.ts';
+import type { Step } from './step-log.ts';
 
 /** The limit on the states and clock jumps that are kept for all servers together. */
 const KEPT_MAX = 20_000;
@@ -25,7 +26,12 @@ interface ServerHistory {
   readonly states: StepLog<ServerState>;
   /** The wall clock's offset is `offsetUs` at `since`, and then drifts. */
   readonly clock: StepLog<Clock>;
-  readonly hybridJumps: StepLog<{ readonly from: Ts; readonly to: Ts }>;
+  readonly hybridJumps: StepLog<HybridJump>;
+}
+
+interface HybridJump {
+  readonly from: Ts;
+  readonly to: Ts;
 }
 
 interface Clock {
@@ -97,11 +103,14 @@ export class ServerLog {
           clock: 'wall' as const,
           byUs: value.offsetUs - offsetAt(clock.valueAt(at - 1) ?? value, at),
         })),
-        ...hybridJumps.between(range).map(({ at, value }) => ({
-          at,
-          clock: 'hybrid' as const,
-          byUs: (physicalMs(value.to) - physicalMs(value.from)) * US_PER_MS,
-        })),
+        ...hybridJumps
+          .between(range)
+          .filter((jump) => !isCatchingUp(jump, states))
+          .map(({ at, value }) => ({
+            at,
+            clock: 'hybrid' as const,
+            byUs: (physicalMs(value.to) - physicalMs(value.from)) * US_PER_MS,
+          })),
       ]
         .filter(({ byUs }) => Math.abs(byUs) > ROUNDING_US)
         .sort((a, b) => a.at - b.at),
@@ -121,6 +130,12 @@ export class ServerLog {
     }
     return history;
   }
+}
+
+/** True if a hybrid clock jumped from a time before its store's restart, which it had read from disk. */
+function isCatchingUp({ at, value }: Step<HybridJump>, states: StepLog<ServerState>): boolean {
+  const from = Math.min(at, physicalMs(value.from) * US_PER_MS);
+  return states.periods({ from, to: at }, at).some(({ health }) => health === 'down');
 }
 
 function identityOf(process: Process): Identity {

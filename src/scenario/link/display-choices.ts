@@ -3,6 +3,7 @@ import type { RegionId } from '../../model/ids.ts';
 import { RANGE_MIN_US, type TimeRange } from '../../model/range.ts';
 import type { ChartLineId } from '../../model/series.ts';
 import { parseDuration } from '../../model/time.ts';
+import { MAP_MEASURES, type MapMeasure } from '../../model/tracks.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { STAGE_VIEWS, type StageView } from '../library/staging.ts';
@@ -31,6 +32,10 @@ export interface DisplayChoices {
   readonly range: TimeRange | null;
   /** The time range to which the chart is zoomed. */
   readonly zoom: TimeRange | null;
+  /** The time range to which the Timeline is zoomed; null for the chart's zoom, or else the whole run. */
+  readonly tracksZoom: TimeRange | null;
+  /** What the Timeline's map of the Regions is colored by; null for the default. */
+  readonly mapMeasure: MapMeasure | null;
 }
 
 /** The display choices that a link or a lesson sets. The others keep their defaults. */
@@ -84,6 +89,8 @@ const CHOICES: { readonly [K in keyof DisplayChoices]: Choice<DisplayChoices[K]>
   },
   range: { ...RANGE, param: 'range' },
   zoom: { ...RANGE, param: 'zoom' },
+  tracksZoom: { ...RANGE, param: 'tracks' },
+  mapMeasure: { usual: null, param: 'color', read: (text) => MAP_MEASURES.find((each) => each === text) },
 };
 
 export const DISPLAY_CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof DisplayChoices)[];

@@ -15,14 +15,15 @@ export function isPageMode(text: string | null): text is PageMode {
   return PAGE_MODES.some((look) => look === text);
 }
 
-/** What the panel below the cluster drawing can show. The Inspector and What if? each have several of these views under one tab. */
+/** What the panel below the cluster drawing can show. The Timeline, the Inspector and What if? each have several of these views under one tab. */
 export const TOOL_PANEL_IDS = [
   'checks',
   'log',
+  'tracks',
+  'heat',
   'messages',
   'inspector',
   'servers',
-  'heat',
   'timers',
   'rules',
   'tries',

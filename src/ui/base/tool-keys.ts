@@ -9,11 +9,12 @@ export const TOOL_SHORTCUT_KEYS: Readonly<Partial<Record<ToolId, string>>> = {
   script: 'E',
 };
 
-export const CLUSTER_VIEWS = ['servers', 'heat', 'timers'] as const;
+export const CLUSTER_VIEWS = ['servers', 'timers'] as const;
 export const WHAT_IF_CHOICES = ['tries', 'variant', 'range'] as const;
 
-/** Returns the bottom panel's tab that holds a view. The Inspector and What if? tabs each have several; the latter's id is `tries`. */
+/** Returns the bottom panel's tab that holds a view. The Timeline, Inspector and What if? tabs each have several; the last one's id is `tries`. */
 export function tabOf(id: ToolId): ToolId {
+  if (id === 'heat') return 'tracks';
   if (CLUSTER_VIEWS.some((view) => view === id)) return 'inspector';
   return WHAT_IF_CHOICES.some((choice) => choice === id) ? 'tries' : id;
 }

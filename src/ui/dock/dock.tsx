@@ -1,6 +1,7 @@
-import { useLayoutEffect } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { isWhatIf, tabOf } from '../base/tool-keys.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { hasRoomForTimeline } from '../state/dock-height.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { cssScaleUnitStyle, useDockPx, useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
@@ -22,7 +23,11 @@ export function Dock() {
   const hasSelection = useUi((state) => state.selection !== null);
   const isTall = useUi((state) => state.isDockTall);
   const { store } = usePage();
-  const isLow = useWindowSize().h < SHARED_HEIGHT_MIN_PX;
+  const windowSize = useWindowSize();
+  // The Timeline's tracks need more height than other tools. Its Heatmap does not, but switching to it should not resize the panel.
+  const [hasTracks, setHasTracks] = useState(false);
+  if (openTool !== 'heat' && hasTracks !== (openTool === 'tracks')) setHasTracks(!hasTracks);
+  const isLow = windowSize.h < SHARED_HEIGHT_MIN_PX || (hasTracks && !hasRoomForTimeline(windowSize));
   // A trade-off plot is drawn above the bottom panel, so the panel must not cover that area.
   const opensTall = useUi(({ tool, tradeOff }) => tool !== null && tradeOff === null) && isLow;
   useLayoutEffect(() => {

@@ -13,6 +13,7 @@ const InspectorPanel = lazyWithPrefetch(
 const WaterfallPanel = lazyWithPrefetch(
   async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel,
 );
+const TracksTool = lazyWithPrefetch(async () => (await import('../tracks/tracks-tool.tsx')).TracksTool);
 
 function Inspector() {
   return useUi(({ selection }) => hasWaterfallChart(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
@@ -30,7 +31,8 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   range: lazyWithPrefetch(async () => (await import('../trade-off/range-tool.tsx')).RangeTool),
   servers: lazyWithPrefetch(async () => (await import('../servers/servers-tool.tsx')).ServersTool),
   timers: lazyWithPrefetch(async () => (await import('../panels/timers-table.tsx')).TimersView),
-  heat: lazyWithPrefetch(async () => (await import('../heat/heat-tool.tsx')).HeatMapTool),
+  tracks: TracksTool,
+  heat: TracksTool,
   recovery: lazyWithPrefetch(async () => (await import('../recovery/recovery-tool.tsx')).RecoveryTool),
   console: lazyWithPrefetch(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
 };

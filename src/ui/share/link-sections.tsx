@@ -102,6 +102,7 @@ const EMBED_VIEWS = [
   'messages',
   'log',
   'servers',
+  'tracks',
   'heat',
   'recovery',
 ] as const;

@@ -1,7 +1,7 @@
 import { clamp, PHONE_BREAKPOINT_PX } from '../base/geometry.ts';
 import type { Size } from '../base/geometry.ts';
 import { hasWaterfallChart } from '../base/refs.ts';
-import { isWhatIf } from '../base/tool-keys.ts';
+import { isWhatIf, tabOf } from '../base/tool-keys.ts';
 import { browserStorage } from '../storage/storage.ts';
 import type { UiState, UiStore } from './store.ts';
 
@@ -16,6 +16,8 @@ const LOW_WINDOW_PX = 740;
 const LOW_WATERFALL_PX = 226;
 /** Half of a low window leaves room for three stores. A larger cluster gets this much more. */
 const MORE_STORES_PX = 60;
+/** The height that the Timeline would like, the least with which it is useful, and what it leaves for the cluster diagram. */
+const TIMELINE_PX = { wanted: 620, least: 490, leftAbove: 390 };
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
@@ -24,7 +26,7 @@ const MIN_HEIGHT_PX = 170;
 const RESERVED_HEIGHT_PX = { wide: 216, phone: 400 };
 const STORAGE_KEY = 'raftide.dock';
 
-type DockContent = 'what-if' | 'waterfall' | 'of-many-stores' | 'other';
+type DockContent = 'what-if' | 'timeline' | 'waterfall' | 'of-many-stores' | 'other';
 
 /** Returns what the open tool panel (dock) shows, as far as its default height depends on that. */
 export function dockContentOf({
@@ -33,6 +35,7 @@ export function dockContentOf({
   scenario,
 }: Pick<UiState, 'tool' | 'selection' | 'scenario'>): DockContent {
   if (isWhatIf(tool)) return 'what-if';
+  if (tool !== null && tabOf(tool) === 'tracks') return 'timeline';
   if (tool === 'inspector' && hasWaterfallChart(selection)) return 'waterfall';
   return (scenario?.cluster.stores.length ?? 0) > 3 ? 'of-many-stores' : 'other';
 }
@@ -48,9 +51,16 @@ export function dockHeights(wished: number | null, { w, h }: Size, content: Dock
     content === 'what-if' ? WHAT_IF_HEIGHT_PX : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
   const halfPx = h / 2 + DOCK_TAB_BAR_PX - (content === 'of-many-stores' ? MORE_STORES_PX : 0);
   const lowPx = content === 'waterfall' ? LOW_WATERFALL_PX : halfPx;
-  const widePx = h < LOW_WINDOW_PX ? lowPx : tallPx;
+  const usualPx = h < LOW_WINDOW_PX ? lowPx : tallPx;
+  const timelinePx = Math.min(TIMELINE_PX.wanted, h - TIMELINE_PX.leftAbove);
+  const widePx = content === 'timeline' ? Math.max(usualPx, timelinePx) : usualPx;
   const px = Math.ceil(clamp(wished ?? (isPhone ? 0.36 * h : widePx), MIN_HEIGHT_PX, max));
   return { px, min: MIN_HEIGHT_PX, max };
+}
+
+/** True if a window has room for both the cluster diagram and a useful Timeline. */
+export function hasRoomForTimeline({ w, h }: Size): boolean {
+  return w > PHONE_BREAKPOINT_PX && h >= TIMELINE_PX.least + TIMELINE_PX.leftAbove;
 }
 
 export function storedDockHeight(): number | null {

@@ -40,9 +40,6 @@ const LATE_LOG_RECORDS = 6_000;
  * flicker.
  */
 const OPEN_LOG_STAYS_US = 3_000_000;
-/** The heatmap's resolution: no more cells than a reader can distinguish. */
-const HEAT_COLUMNS = 120;
-const HEAT_BANDS = 200;
 
 export const BASE_TRACE_FILTER: TraceFilter = {
   before: 0,
@@ -118,7 +115,6 @@ export class PaneQueries {
     await this.querySubject();
     await this.queryOpenLog();
     await this.queryDiagram();
-    await this.queryHeat();
     if (this.isOpen('console')) {
       const frameAt = this.store.getState().frame?.at ?? 0;
       const query = { ...BASE_TRACE_FILTER, before: frameAt, limit: CONSOLE_LINES, kinds: CONSOLE_KINDS };
@@ -228,13 +224,6 @@ export class PaneQueries {
     if (queryKey !== null && spaceTime !== null && isDeepEqual(queryKey, this.diagramAsked)) return;
     this.diagramAsked = queryKey;
     this.store.setState({ spaceTime: await fetchSpaceTimeDiagram(this.engine, state) });
-  }
-
-  private async queryHeat(): Promise<void> {
-    if (!this.isOpen('heat')) return;
-    const { newest } = this.store.getState();
-    const heat = await this.engine.heat(0, newest, HEAT_COLUMNS, HEAT_BANDS);
-    this.store.setState({ heat });
   }
 
   /** Builds an inspection from the page's own state, for an entity that the engine cannot describe, or that is gone. */

@@ -10,9 +10,9 @@ export function selectRange({ store }: Controller, range: TimeRange | null): voi
   store.setState({ range, draggedRange: null, ...(range === null && { rangeTable: null }) });
 }
 
-/** Zooms the chart to a range; null restores the default window. The chart ends at the playhead, so the playhead moves to the range's end. */
+/** Zooms the chart and the Timeline to a range; null restores the default window. The chart ends at the playhead, so the playhead moves to the range's end. */
 export async function zoomChartTo(controller: Controller, zoom: TimeRange | null): Promise<void> {
-  controller.store.setState({ zoom });
+  controller.store.setState({ zoom, tracksZoom: null });
   if (zoom === null) return;
   controller.pause();
   await controller.seek(zoom.to);

@@ -12,7 +12,6 @@ import type {
   UserWriteProgress,
 } from '../../model/experiment.ts';
 import type { WriteAndLagWindow, RaftMessageRow } from '../../model/journal.ts';
-import type { HeatMapWindow } from '../../model/heat.ts';
 import type { SorterView } from '../../model/sorter-view.ts';
 import type { SpaceTimeDiagramData } from '../../model/spacetime.ts';
 import type { RunCondition } from '../../model/condition.ts';
@@ -106,7 +105,6 @@ export interface RunState extends DisplayChoices {
   /** The time range that is being dragged over the chart. `rangeTable` has the metrics of the selected range. */
   readonly draggedRange: TimeRange | null;
   readonly rangeTable: RangeTable | null;
-  readonly heat: HeatMapWindow | null;
   /** The data of the time range that the space-time diagram draws. */
   readonly spaceTime: SpaceTimeDiagramData | null;
   readonly log: LogWindow | null;
@@ -199,7 +197,6 @@ export const NO_RUN: RunState = {
   variant: null,
   draggedRange: null,
   rangeTable: null,
-  heat: null,
   spaceTime: null,
   log: null,
   console: null,

@@ -16,8 +16,6 @@ import type { TradeOffState } from './trade-off.ts';
 import type { History } from './history.ts';
 import type { Lesson } from './lesson.ts';
 
-/** What the key-range heatmap colours its cells by. */
-export type HeatmapMetric = 'writes' | 'lag' | 'leader';
 /** The id of a dialog. `demo` is the Share dialog, scrolled to the Playwright script, and `bugs` the list of stories, at Real bugs. */
 export type DialogId =
   | 'share'
@@ -79,7 +77,6 @@ export interface UiState extends RunState {
   readonly diagram: DiagramState;
   /** True while the Messages tool shows the diagram of all messages, not the sequence diagram of one action. */
   readonly isDiagramShown: boolean;
-  readonly heatBy: HeatmapMetric;
   readonly logFilter: LogFilter;
   /** The open tool, such as the log or the inspector; null while the tool panel is closed. */
   readonly tool: ToolId | null;
@@ -154,7 +151,6 @@ export const INITIAL_UI_STATE: UiState = {
   openedFromRule: null,
   holdAt: null,
   lesson: null,
-  heatBy: 'writes',
   isDiagramShown: false,
   diagram: { spanUs: null, showsPd: false, hidden: [] },
   logFilter: { family: '', text: '', showsAll: false },

@@ -230,21 +230,6 @@ class FakeEngine implements EngineCalls {
     return Promise.reject(new Error('the fake engine has no tracks'));
   }
 
-  heat() {
-    return Promise.resolve({
-      from: 0,
-      columnUs: 1,
-      columns: 0,
-      bands: 0,
-      startKeys: [],
-      startWords: [],
-      regions: new Float64Array(),
-      leaders: new Float64Array(),
-      writes: new Float32Array(),
-      lags: new Float32Array(),
-    });
-  }
-
   spaceTime(from: number, to: number) {
     return Promise.resolve({ from, to, items: [], pending: [], notes: [], cut: false });
   }

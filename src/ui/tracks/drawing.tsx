@@ -14,7 +14,7 @@ import { trackWords } from './words.ts';
 import './tracks.css';
 
 /** A narrower box has no room for a track's name and a plot. */
-export const WIDTH_MIN_PX = 160;
+const WIDTH_MIN_PX = 160;
 
 /** Returns a query's resolution for a width. It changes in steps, so that resizing does not fetch the tracks for every pixel. */
 export function columnsFor(width: number): number {
@@ -70,7 +70,7 @@ export function TracksDrawing({
       if (playhead.current === null || selected.current === null) return;
       playhead.current.hidden = cursor < range.from || cursor > range.to;
       playhead.current.style.translate = `${xOf(cursor)}px`;
-      selected.current.hidden = from > range.to || to < range.from;
+      selected.current.hidden = from > range.to || to < range.from || (from <= range.from && to >= range.to);
       selected.current.style.left = `${xOf(from)}px`;
       selected.current.style.width = `${xOf(to) - xOf(from)}px`;
     };

@@ -4,9 +4,11 @@ import { usePage } from '../state/context.ts';
 import { isRunReady } from '../state/store.ts';
 import type { UiState } from '../state/store.ts';
 
-/** While the run grows, the tracks are fetched at most this often, and take at most a fifth of the engine's time. */
+/** While the run grows or the range moves, the tracks are fetched at most this often, and less often if that is slow. */
 const REFRESH_MS = 100;
 const PAUSE_PER_QUERY_MS = 4;
+/** An answer can also be slow because the engine was busy with a seek, which is no reason to wait long. */
+const PAUSE_MAX_MS = 300;
 
 interface Answer {
   readonly query: TracksQuery;
@@ -27,7 +29,7 @@ export function useTracks(query: TracksQuery | null): { tracks: Tracks | null; i
     let status: 'idle' | 'asking' | 'ended' = 'idle';
     let isStale = false;
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let pauseMs = REFRESH_MS;
+    let nextMs = 0;
     const fetchNow = async () => {
       clearTimeout(timer);
       timer = undefined;
@@ -44,17 +46,16 @@ export function useTracks(query: TracksQuery | null): { tracks: Tracks | null; i
         });
       if (status !== 'asking') return;
       status = 'idle';
-      pauseMs = Math.max(REFRESH_MS, PAUSE_PER_QUERY_MS * (performance.now() - startMs));
+      nextMs = startMs + Math.max(REFRESH_MS, (1 + PAUSE_PER_QUERY_MS) * (performance.now() - startMs));
       if (tracks !== null) setAnswer({ query: asked, tracks });
-      if (wanted !== asked) void fetchNow();
-      else if (isStale) fetchSoon();
+      if (isStale) fetchSoon();
     };
     const fetchSoon = () => {
-      timer ??= setTimeout(() => void fetchNow(), store.getState().playing ? pauseMs : 0);
+      timer ??= setTimeout(() => void fetchNow(), Math.min(PAUSE_MAX_MS, nextMs - performance.now()));
     };
     fetcher.current = (next) => {
       wanted = next;
-      void fetchNow();
+      fetchSoon();
     };
     const unsubscribe = store.subscribe((state, before) => {
       if (hasHistoryChanged(state, before)) fetchSoon();

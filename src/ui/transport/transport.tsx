@@ -11,6 +11,7 @@ import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { playbackRateAt } from '../narration/pace.ts';
 import { hasDock, showView } from '../state/tools.ts';
+import { showActionInTracks } from '../state/tracks-window.ts';
 import { say } from '../strings/index.ts';
 import { Select, Button } from '../widgets/controls.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
@@ -99,6 +100,17 @@ function MessageFlowButton({ state, narrative }: Sentence) {
   );
 }
 
+/** A button that opens the Timeline on the user's last action. */
+function TimelineButton({ state }: Pick<Sentence, 'state'>) {
+  const { controller } = usePage();
+  if (state.episode?.isMine !== true || !hasDock(state)) return null;
+  return (
+    <Button data-tracks-offer="" onClick={() => showActionInTracks(controller)}>
+      {say.dock.tools.tracks}
+    </Button>
+  );
+}
+
 /** Buttons for the event that the headline narrates: break its safety rule, skip its slow motion, or replay it. */
 export function NarrationButtons({ state, narrative }: Sentence) {
   const { controller } = usePage();
@@ -111,6 +123,7 @@ export function NarrationButtons({ state, narrative }: Sentence) {
         {hasOpened && <BreakOffer isWanted={embed === null && episode?.isMine !== true} />}
       </Suspense>
       <MessageFlowButton state={state} narrative={narrative} />
+      <TimelineButton state={state} />
       {frame !== null && canContinueRun(frame) && (
         <Button
           data-way-out=""

@@ -1,4 +1,4 @@
-/** English strings for the resolved-ts view (tide), the space-time diagram and the heat map. */
+/** English strings for the space-time diagram. */
 
 export const spacetime = {
   all: 'All messages',
@@ -29,20 +29,4 @@ export const spacetime = {
   waits: 'waiting for its connection',
   message: (label: string, from: string, to: string) => `${label}, ${from} → ${to}`,
   work: { timer: 'timer', disk: 'written to disk', work: 'processed', other: '' },
-} as const;
-
-export const heat = {
-  label: 'Key range × time: each Region over the whole run',
-  nothing: 'The first column appears after 250 ms.',
-  by: 'Color by',
-  writes: 'writes/s',
-  lag: 'resolved ts lag',
-  leader: 'leader’s store',
-  noLeader: 'no leader',
-  notCaptured: 'not captured',
-  cell: (region: number, range: string) => `Region ${region}  ${range}`,
-  perSecond: (words: string) => `${words} writes/s`,
-  ledBy: (store: number) => `leader on store ${store}`,
-  age: (words: string) => `resolved ts lag ${words}`,
-  keys: 'Arrow keys move between cells. Enter jumps to that time and selects the Region.',
 } as const;

@@ -17,6 +17,7 @@ export const dock = {
     timers: 'Timeouts',
     script: 'Script',
     servers: 'Servers',
+    tracks: 'Timeline',
     heat: 'Heatmap',
     recovery: 'Recovery',
     console: 'Console',

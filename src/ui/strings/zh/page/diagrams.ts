@@ -30,19 +30,3 @@ export const spacetime: Strings['spacetime'] = {
   message: (label, from, to) => `${label}，${from} → ${to}`,
   work: { timer: '定时器', disk: '写入磁盘', work: '处理完成', other: '' },
 };
-
-export const heat: Strings['heat'] = {
-  label: 'key 范围 × 时间：各 Region 的全程状态',
-  nothing: '第一列在 0.25 秒后出现。',
-  by: '着色依据',
-  writes: '写/秒',
-  lag: 'resolved ts 延迟',
-  leader: 'leader 位置',
-  noLeader: '没有 leader',
-  notCaptured: '未捕获',
-  cell: (region, range) => `Region ${region}  ${range}`,
-  perSecond: (words) => `${words} 写/秒`,
-  ledBy: (store) => `leader 在 store ${store} 上`,
-  age: (words) => `resolved ts 落后 ${words}`,
-  keys: '方向键在格子间移动，回车前往并选择该 Region。',
-};

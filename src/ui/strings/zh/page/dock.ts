@@ -15,6 +15,7 @@ export const dock: Strings['dock'] = {
     timers: '超时',
     script: '脚本',
     servers: '服务器',
+    tracks: '时间线',
     heat: '热力图',
     recovery: '容灾',
     console: '控制台',

@@ -9,7 +9,7 @@ export { latency, range, series, seriesLong } from './charts.ts';
 export { compare } from './compare.ts';
 export { course } from './course.ts';
 export { designs } from './designs.ts';
-export { spacetime, heat } from './diagrams.ts';
+export { spacetime } from './diagrams.ts';
 export { dock, timers, waiting, script } from './dock.ts';
 export { rules, fidelity, glossary, help } from './explain.ts';
 export { fidelityNotes } from './fidelity.ts';

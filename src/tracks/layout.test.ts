@@ -1,0 +1,131 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { RegionTrack, ServerTrack, Tracks } from '../model/tracks.ts';
+import { ENGLISH_TRACK_WORDS as words } from './english.ts';
+import { layoutTracks } from './layout.ts';
+import { briefly } from './pen.ts';
+import { eventsAmong, readAt, xAtTime } from './readings.ts';
+import { LIGHT_TRACK_COLORS } from './shapes.ts';
+import { tracksToSvg } from './svg.ts';
+
+const S = 1_000_000;
+const WHOLE = { from: 0, to: 10 * S };
+
+function region(id: number, changes: Partial<RegionTrack> = {}): RegionTrack {
+  const leaders = [{ ...WHOLE, store: 1, term: 6 }];
+  const keys = { startWords: 'a', endWords: 'b', splitFrom: null, mergedInto: null };
+  return {
+    id: `region:${id}`,
+    region: id,
+    ...WHOLE,
+    ...keys,
+    leaders,
+    lines: [],
+    late: [],
+    events: [],
+    ...changes,
+  };
+}
+
+function store(id: number, health: 'up' | 'down' = 'up'): ServerTrack {
+  const identity = { id: `store:${id}`, process: `store-${id}`, store: id, az: 'az-1' };
+  const history = { states: [{ ...WHOLE, health, faults: [] }], clock: [], jumps: [] };
+  return { ...identity, kind: 'store', cluster: 'upstream', ...history };
+}
+
+const TRACKS: Tracks = {
+  ...WHOLE,
+  form: 'tracks',
+  until: WHOLE.to,
+  zones: [{ id: 'az-1', name: 'AZ 1' }],
+  marks: [],
+  faults: [],
+  writes: { quick: [], slow: [], failedAt: [] },
+  lags: [],
+  changefeed: 'cf-1',
+  regions: [
+    region(1, { startWords: '<i>&\u0000' }),
+    region(2),
+    region(3, {
+      leaders: [
+        { from: 0, to: 4 * S, store: 2, term: 6 },
+        { from: 4 * S, to: 5_250_001, store: 0, term: 0 },
+        { from: 5_250_001, to: 10 * S, store: 1, term: 7 },
+      ],
+      lines: [
+        [
+          { at: 4 * S, us: 0 },
+          { at: 6 * S, us: 2 * S },
+        ],
+      ],
+      late: [{ from: 5 * S, to: 6 * S }],
+    }),
+  ],
+  regionCount: 3,
+  map: null,
+  servers: [store(1), store(2, 'down')],
+  culprits: null,
+};
+
+test('a point reads as the band or the lag that is drawn there', () => {
+  const layout = layoutTracks(TRACKS, { width: 1_000, words });
+  const { y = NaN, h = NaN } = layout.rows.find(({ id }) => id === 'region:3') ?? {};
+  const x = xAtTime(layout, 4.5 * S);
+  expect(readAt(layout, layout.body, x, y + h - 5)?.reading).toEqual({
+    title: 'No leader',
+    details: ['4.000000 s to 5.250001 s (1.25 s)'],
+    at: 4 * S,
+    track: 'region:3',
+  });
+  expect(readAt(layout, layout.body, x, y + 4)?.reading.title).toBe('Resolved-ts lag: 500 ms');
+});
+
+test('a narrower range has only its own events', () => {
+  const layout = layoutTracks(TRACKS, { width: 1_000, range: { from: 7 * S, to: 8 * S }, words });
+  const readings = eventsAmong(layout.body.spots).map((spot) => spot.read(spot.at, spot.y));
+  expect(readings.filter((each) => each?.track === 'region:3').map((each) => each?.title)).toEqual([
+    'Leader on store 1, term 7',
+  ]);
+});
+
+test('without room for all tracks, the quiet ones are left out before the troubled and the highlighted', () => {
+  const layout = layoutTracks(TRACKS, {
+    width: 800,
+    height: 220,
+    overflow: 'omit',
+    highlighted: ['region:2'],
+    words,
+  });
+  expect(layout.rows.map(({ id }) => id)).toEqual(['writes', 'region:2', 'region:3', 'store:2']);
+  expect(layout.height).toBeLessThanOrEqual(220);
+  expect(tracksToSvg(layout, { title: '' })).toContain('>2 of 3 Regions<');
+});
+
+test('the healthy stores of a large cluster share a track, unless they are highlighted', () => {
+  const servers = Array.from({ length: 9 }, (_, i) => store(i + 1, i === 4 ? 'down' : 'up'));
+  const { rows } = layoutTracks({ ...TRACKS, servers }, { width: 800, highlighted: ['store:8'], words });
+  expect(rows.slice(-3).map(({ name }) => name)).toEqual([
+    'Store 5 AZ 1',
+    'Store 8 AZ 1',
+    '7 other stores AZ 1',
+  ]);
+});
+
+test('keys and titles stay text in the SVG', () => {
+  const svg = tracksToSvg(layoutTracks(TRACKS, { width: 1_000, words }), { title: '</title>' });
+  expect(svg).toContain('<title>&lt;/title></title>');
+  expect(svg).toContain('[&lt;i>&amp;\\u0000, b)');
+});
+
+test('durations have two or three digits', () => {
+  const texts = [800, 2_460, 240_400, 999_600, 3_440_000, 45_600_000, 750 * S].map(briefly);
+  expect(texts).toEqual(['800 µs', '2.5 ms', '240 ms', '1 s', '3.4 s', '45.6 s', '12.5 min']);
+});
+
+test('the colors outside the page are those of its light theme', () => {
+  const css = readFileSync(new URL('../ui/theme/tokens.css', import.meta.url), 'utf8');
+  for (const [name, color] of Object.entries(LIGHT_TRACK_COLORS)) {
+    const token = name.replace(/[A-Z\d]/, (char) => `-${char.toLowerCase()}`);
+    expect(new RegExp(`--${token}: (.*);`).exec(css)?.[1], name).toBe(color);
+  }
+});
