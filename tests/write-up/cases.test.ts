@@ -242,6 +242,23 @@ describe('the mitigations that were only simulated', () => {
   });
 });
 
+test('a view’s normal wait for the next barrier is not a stall', () => {
+  const report = reportOf(withLightLoad(storyOf('ckpt-upload-fails'), 20), 12 * S);
+  expect(sectionOf(report, 'Summary')).toContain('Status: Resolved');
+  expect(report).toContain('made no progress for 2.0 s');
+  expect(report).not.toMatch(/stalled \d+ times|had not ended/);
+});
+
+test('a title names each partition once, and stays short', () => {
+  const cuts = ['store-2', 'store-3', 'client-1'].map(
+    (to) => `2s fault id=${to} fault=cut-link from=store-1 to=${to}`,
+  );
+  const [title = ''] = reportOf(smallWith(6, ...cuts)).split('\n');
+  expect(title).toMatch(/^# Postmortem: writes unavailable.* \(network partition between/);
+  expect(title).not.toContain('there was');
+  expect(title.length).toBeLessThan(180);
+});
+
 test('other people’s text stays text in both formats, and a password stays out', () => {
   const name = '<img src=x> | [a](b) ``` https://x.test mysql://root:hunter2@db:3306/';
   const azs = SMALL.cluster.azs.map((zone) => ({ ...zone, name }));

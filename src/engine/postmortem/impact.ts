@@ -78,9 +78,10 @@ function lagImpactOf(
   subject: Pick<LagImpact, 'kind' | 'id'>,
   log: CheckpointAgeLog,
   { from, to }: TimeRange,
-  { final, criteria }: PlayedRun,
+  played: PlayedRun,
 ): LagImpact | null {
   const { id } = subject;
+  const { final, criteria } = played;
   if (criteria.leftOut.includes(id)) return null;
   const limitAt = (at: SimTime) =>
     (criteria.usual[Math.floor(at / SAMPLE_INTERVAL_US) - 1] ?? criteria.usual.at(-1))?.lagLimitsUs.get(id) ??
@@ -101,15 +102,18 @@ function lagImpactOf(
   const isKnown = limitAt(peak.at) < Infinity && !criteria.judgedByWaits.includes(id);
   const normalUs = isKnown ? limitAt(peak.at) - LAG_DIFFERENCE_MIN_US : null;
   const times = advances.map(({ at }) => at);
+  const isOpen = lastAbnormal === samples.at(-1);
   const pauses = times.flatMap((at, i) => {
     const until = times[i + 1] ?? null;
-    return until === null && finalUs === null ? [] : { from: at, until, us: (until ?? to) - at };
+    return until === null && (finalUs === null || !isOpen) ? [] : { from: at, until, us: (until ?? to) - at };
   });
-  const isOpen = lastAbnormal === samples.at(-1);
   const isElevated = !isKnown || peak.us > limitAt(peak.at);
-  const stallUs = Math.max(LAG_DIFFERENCE_MIN_US, (peak.us - (normalUs ?? 0)) / 2);
+  const stallUs = Math.max(
+    normalPauseUsOf(subject, played) + LAG_DIFFERENCE_MIN_US,
+    (peak.us - (normalUs ?? 0)) / 2,
+  );
   const stalls = pauses
-    .filter(({ us }) => isElevated && us >= stallUs)
+    .filter((pause) => isElevated && pause.us >= stallUs && pause.from < lastAbnormal.at)
     .map((pause) => ({ from: pause.from, until: pause.until }));
   const settledAt = Math.max(lastAbnormal.at, stalls.at(-1)?.until ?? 0);
   const canCatchUp = isElevated && !isOpen && finalUs !== null;
@@ -124,6 +128,18 @@ function lagImpactOf(
       : null,
     finalMs: finalUs && finalUs / US_PER_MS,
   };
+}
+
+/** Returns the median time between two advances of a changefeed or view without the incident; 0 if that is not known. */
+function normalPauseUsOf(
+  { kind, id }: Pick<LagImpact, 'kind' | 'id'>,
+  { reference, recorder }: PlayedRun,
+): number {
+  if (reference === recorder.recorded) return 0;
+  const log = reference.meter[kind === 'view' ? 'views' : 'changefeeds'].get(id);
+  const times = log?.curve(0, reference.run.world.now)?.points.map(({ at }) => at) ?? [];
+  const pausesUs = times.flatMap((at, i) => at - (times[i - 1] ?? at) || []).sort((a, b) => a - b);
+  return pausesUs[Math.floor(pausesUs.length / 2)] ?? 0;
 }
 
 function readerImpactsOf({ from, to }: TimeRange, { recorder, final }: PlayedRun): ReaderImpact[] {

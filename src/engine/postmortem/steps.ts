@@ -4,6 +4,7 @@ import type { Step } from '../../model/postmortem.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { isAlwaysFault, isRestartOf, isSameFault } from '../../scenario/actions/inverse.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { clientProcesses } from '../servers/clients.ts';
 import type { IncidentRecorder } from './recorder.ts';
 
 /** A command's part in an incident. A `routine` command, such as a schema change, only appears in the timeline. */
@@ -39,6 +40,7 @@ export function roleOf(
   }
   if (command.do === 'slowView') return speedsUp(command, earlier) ? 'response' : 'fault';
   if (command.do !== 'kill') return isAlwaysFault(command) ? 'fault' : 'response';
+  if (clientProcesses(run.world).some(({ id }) => id === command.process)) return 'fault';
   return isKillOfOperator(command, incident, waits, run.watch.thresholds.electionUs) ? 'response' : 'fault';
 }
 

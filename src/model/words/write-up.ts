@@ -84,6 +84,7 @@ export const writeUpWordsEn = {
     dataLoss: 'data lost',
     outage: 'writes unavailable',
     slowWrites: 'writes degraded',
+    failedWrites: 'writes failed',
     readOutage: 'reads unavailable',
     stalled: (subject: string) => `${subject} stalled`,
     lagged: (subject: string) => `${subject} delayed`,
@@ -146,6 +147,7 @@ export const writeUpWordsEn = {
         : `Writes were unavailable for ${length}, ${scope}.`;
     },
     slowWrites: (slowest: string) => `Writes stayed available but were degraded, taking up to ${slowest}.`,
+    writesAvailable: 'There was no write outage.',
     writesFine: 'Write availability and latency were normal.',
     noWrites: 'No client wrote during the incident, so write latency was not measured.',
     failed: (failed: number, count: number) =>

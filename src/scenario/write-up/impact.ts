@@ -24,7 +24,7 @@ export function briefImpactOf(incident: Incident, say: Phrases): string {
   const isHit = writes.outage !== null || writes.isDegraded;
   return say.sentences([
     isHit && availabilityOf(incident, say),
-    isHit && writes.failed > 0 && words.failed(writes.failed, writes.count),
+    writes.failed > 0 && words.failed(writes.failed, writes.count),
     ...readers.map((each) => words.readGap(each.reader, say.durationMs(each.longestGapMs), each.isOpen)),
     ...ofKind('changefeed'),
     ...ofKind('view'),
@@ -105,7 +105,7 @@ export function dataItemOf(data: DataSafety, say: Phrases): Text {
 }
 
 function availabilityOf({ writes }: Incident, say: Phrases): string {
-  const { outage, count, isDegraded, slowestMs } = writes;
+  const { outage, count, failed, isDegraded, slowestMs } = writes;
   const words = say.words.impact;
   if (outage !== null)
     return words.outage({
@@ -116,7 +116,8 @@ function availabilityOf({ writes }: Incident, say: Phrases): string {
       isOpen: outage.isOpen,
     });
   if (count === 0) return words.noWrites;
-  return isDegraded ? words.slowWrites(say.durationMs(slowestMs ?? 0)) : words.writesFine;
+  if (isDegraded) return words.slowWrites(say.durationMs(slowestMs ?? 0));
+  return failed > 0 ? words.writesAvailable : words.writesFine;
 }
 
 function alikeLagsOf(incident: Incident, say: Phrases): AlikeLags[] {

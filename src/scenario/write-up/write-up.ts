@@ -16,7 +16,8 @@ import { briefCausesOf, causeBlocksOf } from './root-cause.ts';
 import type { WriteUpFormat, WriteUpSource } from './source.ts';
 import { timelineBlocksOf } from './timeline.ts';
 
-const TITLE_CAUSES_MAX = 3;
+/** The title names further causes only while they fit into this many characters. */
+const TITLE_CAUSES_LENGTH_MAX = 100;
 /** The most follow-ups that the summary repeats. */
 const SUMMARY_FOLLOW_UPS_MAX = 4;
 
@@ -62,8 +63,9 @@ function perIncident(say: Phrases, blocksOf: (incident: Incident) => readonly Bl
   });
 }
 
-/** The title names the worst impact, and the faults that caused any. A fault that blocked nothing is named only if none did. */
-function titleOf({ incidents, data, followUps }: Postmortem, say: Phrases): string {
+/** The title names the worst impact and its causes. */
+function titleOf(postmortem: Postmortem, say: Phrases): string {
+  const { incidents, data, followUps } = postmortem;
   const words = say.words.title;
   const lags = incidents.flatMap((incident) => incident.lags).filter(({ isElevated }) => isElevated);
   const lagsOf = (kind: 'changefeed' | 'view') => {
@@ -84,25 +86,30 @@ function titleOf({ incidents, data, followUps }: Postmortem, say: Phrases): stri
     lagsOf('view'),
     followUps.some(({ is }) => is === 'scale-in') && words.scaleIn,
   ].filter((effect) => effect !== false);
-  const causes = incidents.flatMap((incident) => incident.causes);
-  const triggers = incidents.flatMap((incident) => incident.triggers);
-  const textsOf = (steps: readonly Step[]) => say.triggers(steps).map(({ text }) => text);
-  const blamed = causes.flatMap((cause) => {
-    if (cause.says[0] === 'cause.several') return say.cause(cause);
-    return textsOf(triggers.filter(({ command }) => command.at === cause.step?.command.at));
-  });
-  const rules = say.source.scenario.rules.off.map(say.words.happened.ruleOff);
-  const reasons =
-    rules.length > 0 && data.violations.length > 0
-      ? rules
-      : [blamed, textsOf(triggers), causes.map((cause) => say.cause(cause)), rules].find(
-          (each) => each.length > 0,
-        );
-  const fallback = incidents.some(({ shortage }) => shortage !== null) ? words.shortage : words.harmless;
-  return words.whole(
-    effects.length === 0 ? [fallback] : effects.slice(0, 2),
-    [...new Set(reasons)].slice(0, TITLE_CAUSES_MAX),
+  const fallback = incidents.some(({ writes }) => writes.failed > 0)
+    ? words.failedWrites
+    : words[incidents.some(({ shortage }) => shortage !== null) ? 'shortage' : 'harmless'];
+  const reasons = [...new Set(reasonsOf(postmortem, say))];
+  const fitting = reasons.filter(
+    (_, i) => i === 0 || reasons.slice(0, i + 1).join('').length <= TITLE_CAUSES_LENGTH_MAX,
   );
+  return words.whole(effects.length === 0 ? [fallback] : effects.slice(0, 2), fitting);
+}
+
+/** Returns what the title blames, the main cause first. A fault that blocked nothing is named only if nothing was blocked. */
+function reasonsOf({ incidents, data }: Postmortem, say: Phrases): string[] {
+  const rules = say.source.scenario.rules.off.map(say.words.happened.ruleOff);
+  if (rules.length > 0 && data.violations.length > 0) return rules;
+  const textsOf = (steps: readonly Step[]) => say.triggers(steps).map(({ text }) => text);
+  const blamed = incidents.flatMap(({ causes, triggers }) =>
+    causes.flatMap((cause, i) => {
+      if (cause.says[0] === 'cause.several' && triggers.length > 1) return textsOf(triggers);
+      const own = triggers.filter(({ command }) => command.at === cause.step?.command.at);
+      return own.length === 0 && i === 0 ? say.cause(cause) : textsOf(own);
+    }),
+  );
+  const triggers = textsOf(incidents.flatMap((incident) => incident.triggers));
+  return [blamed, triggers].find((each) => each.length > 0) ?? rules;
 }
 
 function noticeOf(say: Phrases): Text {

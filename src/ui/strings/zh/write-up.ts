@@ -57,6 +57,7 @@ export const writeUpZh: WriteUpWords = {
     dataLoss: '数据丢失',
     outage: '写入不可用',
     slowWrites: '写入性能下降',
+    failedWrites: '写入失败',
     readOutage: '读取不可用',
     stalled: (subject) => `${subject} 停滞`,
     lagged: (subject) => `${subject} 延迟升高`,
@@ -110,6 +111,7 @@ export const writeUpZh: WriteUpWords = {
         : `写入不可用 ${length}。${scope}。`;
     },
     slowWrites: (slowest) => `写入仍然可用，但性能下降，最长耗时 ${slowest}。`,
+    writesAvailable: '写入没有中断。',
     writesFine: '写入的可用性和延迟正常。',
     noWrites: '故障期间没有客户端写入，因此没有测量写入延迟。',
     failed: (failed, count) =>
