@@ -101,7 +101,7 @@ export interface WriteImpact {
     readonly totalMs: number;
     readonly periods: number;
     readonly keys: KeyScope;
-    /** The zones of the affected clients; empty if clients in any zone were affected. */
+    /** The zones of the affected clients; empty if those of every zone were affected. */
     readonly zones: readonly ZoneId[];
     readonly isOpen: boolean;
   } | null;

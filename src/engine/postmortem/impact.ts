@@ -6,6 +6,7 @@ import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import { LAG_DIFFERENCE_MIN_US } from '../outcome/effects.ts';
 import { lastTroubleOf } from '../outcome/recovered.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import { clientProcesses } from '../servers/clients.ts';
 import { regionsOf } from '../servers/regions.ts';
 import { outagesIn, samplesUntil } from './periods.ts';
 import { keyScopeOf, realCountOf, type PlayedRun } from './played-run.ts';
@@ -53,6 +54,7 @@ function writeImpactOf(range: TimeRange, played: PlayedRun): WriteImpact {
     reference === recorder.recorded;
   const unionOf = <T>(sets: readonly (ReadonlySet<T> | null)[]) =>
     sets.includes(null) ? null : new Set(sets.flatMap((set) => [...(set ?? [])]));
+  const zones = unionOf(outages.map((outage) => outage.zones));
   return {
     count: figures.writes ?? 0,
     failed: figures.failedWrites ?? 0,
@@ -67,7 +69,9 @@ function writeImpactOf(range: TimeRange, played: PlayedRun): WriteImpact {
             totalMs: figures.withoutServiceMs ?? 0,
             periods: outages.length,
             keys: keyScopeOf(unionOf(outages.map(({ regions }) => regions)), run),
-            zones: [...(unionOf(outages.map(({ zones }) => zones)) ?? [])].sort(),
+            zones: clientProcesses(run.world).every(({ zone }) => zones?.has(zone) ?? true)
+              ? []
+              : [...(zones ?? [])].sort(),
             isOpen: outages.some(({ until }) => until === null),
           },
   };
