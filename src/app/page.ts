@@ -52,6 +52,7 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
     startSpareEngine,
     crashed,
     startJobQueue: (owner) => new JobQueue(startSpareEngine, jobWorkerCount(host.environment.cores()), owner),
+    cores: () => host.environment.cores(),
     openDatabase: (process) => host.openDatabase(engine, process),
     openStory: (id) => void opener.openStory(id),
     explainScreen: () => void opener.explainScreen(),

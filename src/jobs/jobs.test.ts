@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { JobQueue } from './job-queue.ts';
 import { finished, unfinished, untilDone } from './until-done.ts';
+import { WorkAhead } from './work-ahead.ts';
 import { WorkerPool, type PoolWorker } from './worker-pool.ts';
 
 const settled = () => new Promise((resolve) => setTimeout(resolve));
@@ -146,5 +147,48 @@ describe('a queue of jobs', () => {
     expect([heard, taken]).toEqual([[], 4]);
     await finish(0);
     expect([heard, await failure]).toEqual([[0, 1], new Error('out of memory')]);
+  });
+});
+
+describe('work ahead', () => {
+  const WARM_UP = 0;
+  const jobsOf = (...jobs: number[]) => jobs.map((job) => ({ key: `job ${job}`, job }));
+
+  async function warmedUp() {
+    const team = bench();
+    const ahead = new WorkAhead({
+      lend: team.lend,
+      size: 2,
+      signal: team.owner.signal,
+      warmUp: (worker) => worker.run(WARM_UP),
+      call: (worker, { job }: { key: string; job: number }) => worker.run(job),
+    });
+    expect(team.running()).toEqual([WARM_UP, WARM_UP]);
+    await team.finish(WARM_UP, WARM_UP);
+    return { ...team, ahead };
+  }
+
+  test('takes the expected jobs from the back, each once, and hands over each result once', async () => {
+    const team = await warmedUp();
+    const { ahead } = team;
+    ahead.expect(jobsOf(1, 2, 3, 4));
+    await settled();
+    expect(team.running()).toEqual([4, 3]);
+    ahead.expect(jobsOf(5, 3, 4));
+    await team.finish(4, 3);
+    expect(team.running()).toEqual([5]);
+    expect(Object.fromEntries(ahead.takeResults())).toEqual({ 'job 4': 4, 'job 3': 3 });
+    expect(ahead.takeResults().size).toBe(0);
+  });
+
+  test('continues without a worker that has crashed, and ends its workers when it is aborted', async () => {
+    const team = await warmedUp();
+    team.ahead.expect(jobsOf(1, 2, 3));
+    await settled();
+    team.crash(3);
+    await team.finish(2);
+    expect(team.running()).toEqual([1]);
+    team.owner.abort();
+    expect(team.running()).toEqual([]);
   });
 });

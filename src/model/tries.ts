@@ -196,6 +196,34 @@ export interface TriesProgress {
   readonly report: TriesReport | null;
 }
 
+/** Selects the random numbers of a remedy's run. Salt 0 keeps the original run's; any other reseeds them at the remedy or the incident. */
+export interface Draw {
+  readonly salt: number;
+  readonly from: 'branch-point' | 'incident';
+}
+
+/** When the search abandons a candidate's run, besides when it can no longer beat doing nothing. */
+export interface AbandonRule {
+  /** Unless this is set, the run is abandoned if the commands have made no difference to writes or lag. */
+  readonly mayActLate: boolean;
+  /** If this is set, the run is abandoned once it is too late for a recovery. */
+  readonly mustRecover: boolean;
+}
+
+/** One simulation that a comparison of mitigations needs. Its result does not depend on the thread that computes it. */
+export interface TryRun {
+  readonly key: string;
+  readonly commands: TryResult['commands'];
+  readonly draw: Draw;
+  /** Null if the run is played to its end. */
+  readonly abandon: AbandonRule | null;
+}
+
+/** The progress of a comparison, with the runs that it expects to need next, in order. Other threads may simulate them in the meantime. */
+export interface TriesStep extends TriesProgress {
+  readonly upcoming: readonly TryRun[];
+}
+
 /** What `raftide tries --json` prints. */
 export interface TriesComparison extends Pick<
   TriesReport,

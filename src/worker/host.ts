@@ -44,8 +44,9 @@ import type {
 } from './protocol.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../model/txn-timeline-reader.ts';
 import type { ViolationToExplain, TimeSlicedTask } from '../engine/fork/index.ts';
-import type { Comparison, BranchPoint } from '../engine/tries/index.ts';
-import type { TriesProgress, TriesReport } from '../model/tries.ts';
+import type { Comparison, BranchPoint, TriesAssistant } from '../engine/tries/index.ts';
+import type { PlayedTry } from '../engine/tries/played-try.ts';
+import type { TriesReport, TriesStep, TryRun } from '../model/tries.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
 import type { InvestigatedRun } from '../engine/postmortem/index.ts';
 import type { Postmortem } from '../model/postmortem.ts';
@@ -93,8 +94,9 @@ function noWork() {
     forks: new LastComputationCache<Search<ForkExplanation>>(),
     ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
     branchPoints: new LastComputationCache<Result<BranchPoint>>(),
-    tries: new LastComputationCache<ReturnType<Comparison['run']>>(),
     postmortems: new LastComputationCache<Search<Result<InvestigatedRun>>>(),
+    tries: new LastComputationCache<{ comparison: Comparison; work: ReturnType<Comparison['run']> }>(),
+    triesAssistants: new LastComputationCache<TriesAssistant>(),
     comparisons: new LastComputationCache<Result<PairedRunComparison>>(),
   };
 }
@@ -254,16 +256,22 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return goOn(this.work.ruleSearches.get(null, [scenario, given], startRuleSearch), budgetMs);
   }
 
-  async tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>> {
+  async tries(
+    request: TriesRequest,
+    budgetMs: number,
+    delivered: ReadonlyMap<string, PlayedTry | null> = new Map(),
+  ): Promise<Slice<Result<TriesReport>, TriesStep>> {
     const { Comparison, BranchPoint } = await import('../engine/tries/index.ts');
     const { scenario, at, toggled, ...continuations } = request;
     const branchPoint = this.work.branchPoints.get(null, [scenario, at, toggled], () =>
       BranchPoint.of(request),
     );
     if (!branchPoint.ok) return finished(branchPoint);
-    const work = this.work.tries.get(branchPoint, continuations, () =>
-      new Comparison(branchPoint.value, request.until).run(request),
-    );
+    const { comparison, work } = this.work.tries.get(branchPoint, continuations, () => {
+      const started = new Comparison(branchPoint.value, request.until);
+      return { comparison: started, work: started.run(request) };
+    });
+    comparison.deliver(delivered);
     const deadlineMs = performance.now() + budgetMs;
     for (let step = work.next(); ; step = work.next()) {
       if (step.done === true) {
@@ -286,6 +294,11 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const slice = goOn(search, budgetMs);
     if (!slice.done) return slice;
     return finished(slice.value.ok ? ok(slice.value.value.postmortem) : slice.value);
+  }
+
+  async assistTries(request: TriesRequest, run?: TryRun): Promise<PlayedTry | null> {
+    const { TriesAssistant } = await import('../engine/tries/index.ts');
+    return this.work.triesAssistants.get(null, [], () => new TriesAssistant()).play({ request, run });
   }
 
   async followWrite(

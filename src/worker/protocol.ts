@@ -39,7 +39,8 @@ import type { RunRangeSummary } from '../model/summary.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceKind } from '../model/trace.ts';
 import type { PointResults } from '../model/trade-off.ts';
-import type { TriesProgress, TriesReport } from '../model/tries.ts';
+import type { PlayedTry } from '../engine/tries/played-try.ts';
+import type { TriesReport, TriesStep, TryRun } from '../model/tries.ts';
 import type { RefusalStatement } from '../model/words/refusals.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { TriesRequest } from '../scenario/document/tries.ts';
@@ -193,9 +194,15 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   ): Promise<Slice<PreventingRuleResult, number>>;
   /**
    * Simulates and ranks mitigations, independently of the loaded run. A later request for the same incident and start time simulates only
-   * the mitigations that are new.
+   * the mitigations that are new. `delivered` has results of `assistTries`, by the keys of their runs.
    */
-  tries(request: TriesRequest, budgetMs: number): Promise<Slice<Result<TriesReport>, TriesProgress>>;
+  tries(
+    request: TriesRequest,
+    budgetMs: number,
+    delivered?: ReadonlyMap<string, PlayedTry | null>,
+  ): Promise<Slice<Result<TriesReport>, TriesStep>>;
+  /** Simulates one of the runs that `tries` on another engine has announced. Without a `run`, it only prepares for them. */
+  assistTries(request: TriesRequest, run?: TryRun): Promise<PlayedTry | null>;
   /** Returns the Timeline's tracks for a time range. */
   tracks(query: TracksQuery): Promise<Tracks>;
   /** Plays a run from its start, independently of the loaded run, for its incident report; null if it has no incident. Its progress is the fraction done. */
@@ -294,6 +301,7 @@ export type SpareEngine = Pick<
   | 'findRule'
   | 'tries'
   | 'postmortem'
+  | 'assistTries'
   | 'huntJob'
   | 'layoutJob'
   | 'pointJob'

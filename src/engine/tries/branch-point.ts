@@ -2,6 +2,7 @@ import { assert, must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { currentWaitsOf, type WaiterWithCause } from '../../model/cause.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { Draw } from '../../model/tries.ts';
 import { formatTimedCommand } from '../../scenario/actions/index.ts';
 import { lastCommandAt } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
@@ -24,12 +25,6 @@ const WAIT_SAMPLES = 10;
  * remedies' start, without the incident, and with one remedy), but they share the records of their common past.
  */
 export const MEMORY_SHARE = 0.4;
-
-/** Selects the random numbers of a remedy's run. Salt 0 keeps the original run's; any other reseeds them at the remedy or the incident. */
-export interface Draw {
-  readonly salt: number;
-  readonly from: 'branch-point' | 'incident';
-}
 
 export const SAME_DRAW: Draw = { salt: 0, from: 'branch-point' };
 
@@ -55,7 +50,8 @@ export class BranchPoint {
   /** What was last seen to slow writes down before the mitigations start, whether or not any write counted as waiting. */
   slowdown: WaiterWithCause | null = null;
   private samplesLeft = WAIT_SAMPLES;
-  private readonly played = new Map<string, PlayedTry>();
+  /** The runs that were played to their end, by {@link keyOf}. */
+  readonly played = new Map<string, PlayedTry>();
 
   private constructor(
     readonly start: RecordedRun,
@@ -104,21 +100,16 @@ export class BranchPoint {
     return must(this.played.get(keyOf([], until, SAME_DRAW)), 'a try that was played').refusals;
   }
 
-  /** Continues the shared run with a remedy's `commands` added, or returns the cached result. Call `playReference` first. */
-  *play(commands: Commands, until: SimTime, draw: Draw): Generator<SimTime, PlayedTry> {
-    return must(yield* this.playUnless(commands, until, () => false, draw), 'a try that was played');
-  }
-
-  /** Like `play`, but asks `shouldStop` twice per election timeout. On true, the run is abandoned and the result is null. */
+  /**
+   * Continues the shared run with a remedy's `commands` added. It asks `shouldStop` twice per election timeout; on true, the run is abandoned
+   * and the result is null. Call `playReference` first.
+   */
   *playUnless(
     commands: Commands,
     until: SimTime,
     shouldStop: (recorded: RecordedRun, step: { from: SimTime; to: SimTime }) => boolean,
-    draw = SAME_DRAW,
+    draw: Draw,
   ): Generator<SimTime, PlayedTry | null> {
-    const key = keyOf(commands, until, draw);
-    const known = this.played.get(key);
-    if (known !== undefined) return known;
     const scenario = scenarioOfTry({ ...this.request, until }, commands);
     const recorded = draw.from === 'incident' ? this.fromIncident(scenario) : this.fromBranchPoint(scenario);
     const redraw = (from: Draw['from']) => {
@@ -133,9 +124,7 @@ export class BranchPoint {
       if (shouldStop(recorded, { from: to - stepUs, to })) return null;
     }
     yield* recorded.playTo(until);
-    const played = playedTryOf(recorded, this.at, commands, must(this.reference, 'a reference').played);
-    this.played.set(key, played);
-    return played;
+    return playedTryOf(recorded, this.at, commands, must(this.reference, 'a reference').played);
   }
 
   *playReference(until: SimTime): Generator<SimTime, Reference> {
@@ -182,7 +171,7 @@ export class BranchPoint {
   }
 }
 
-function keyOf(commands: Commands, until: SimTime, { salt, from }: Draw): string {
+export function keyOf(commands: Commands, until: SimTime, { salt, from }: Draw): string {
   const texts = commands.map((action) => formatTimedCommand({ at: action.at, action }));
   return JSON.stringify([texts, until, salt, from]);
 }

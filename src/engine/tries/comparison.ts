@@ -2,11 +2,12 @@ import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
-import type { SearchCounts, TriesProgress, TriesReport } from '../../model/tries.ts';
+import type { AbandonRule, Draw, SearchCounts, TriesReport, TriesStep, TryRun } from '../../model/tries.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
-import { BranchPoint, SAME_DRAW, type Draw } from './branch-point.ts';
+import { BranchPoint, keyOf, SAME_DRAW } from './branch-point.ts';
 import { TriesJudge, type JudgedTry } from './judge.ts';
+import type { PlayedTry } from './played-try.ts';
 import { gainsOver, isAhead, isWithinLuck, rankTries } from './rank.ts';
 import { searchRemedies } from './search.ts';
 
@@ -27,6 +28,9 @@ export class Comparison {
   /** The counts of an earlier search, which reports have until a new search replaces them. */
   private searched: SearchCounts | null = null;
   private readyJudge: TriesJudge | null = null;
+  private upcoming: readonly TryRun[] = [];
+  /** The results that other threads have delivered, by the keys of their runs. */
+  private readonly delivered = new Map<string, PlayedTry | null>();
 
   constructor(
     readonly branchPoint: BranchPoint,
@@ -38,7 +42,7 @@ export class Comparison {
   }
 
   /** Plays the run without the incident, the run without a remedy, and each remedy. With `search`, it also searches for remedies. */
-  *run(request: Pick<TriesRequest, 'tries' | 'search' | 'searched'>): Generator<TriesProgress, TriesReport> {
+  *run(request: Pick<TriesRequest, 'tries' | 'search' | 'searched'>): Generator<TriesStep, TriesReport> {
     const { at } = this.branchPoint;
     this.searched = request.searched ?? null;
     const work = this.compare(request);
@@ -49,31 +53,55 @@ export class Comparison {
       const now = this.runsDone === 0 ? step.value : Math.max(at, step.value);
       const totalUs = at + (this.runsDone + this.runsAhead + SALTS.length) * runUs;
       this.done = Math.max(this.done, Math.min(0.99, (this.runsDone * runUs + now) / totalUs));
-      yield { done: this.done, report: this.report };
+      yield { done: this.done, report: this.report, upcoming: this.upcoming };
     }
   }
 
-  *play(commands: Commands, draw: Draw = SAME_DRAW): Work<JudgedTry> {
-    return this.judge.judged(yield* this.counted(this.branchPoint.play(commands, this.until, draw)));
+  /** Plays the runs that every mitigation is measured against: the one without the incident, and the one without a mitigation. */
+  *prepare(): Work<void> {
+    const { branchPoint, until } = this;
+    yield* branchPoint.reach();
+    const reference = yield* this.counted(branchPoint.playReference(until));
+    const untouched = must(yield* this.counted(this.resultOf(this.runOf([]))), 'a run that is not abandoned');
+    this.readyJudge = new TriesJudge(branchPoint, until, untouched, reference);
   }
 
-  /**
-   * Like `play`, but stops early and returns null once the remedy can no longer beat doing nothing. Unless `mayActLate` is set, the run
-   * also stops if `commands` have made no difference to writes or lag. With `mustRecover`, the result is null unless the run recovers.
-   */
-  *playWhileHopeful(
-    commands: Commands,
-    { mayActLate, mustRecover }: Record<'mayActLate' | 'mustRecover', boolean>,
-  ): Work<JudgedTry | null> {
-    const { branchPoint, until, judge } = this;
+  runOf(commands: Commands, draw = SAME_DRAW, abandon: AbandonRule | null = null): TryRun {
+    return { key: keyOf(commands, this.until, draw) + JSON.stringify(abandon), commands, draw, abandon };
+  }
+
+  /** Announces the runs that will probably be needed next, in order, so that other threads can start on them. */
+  expect(runs: readonly TryRun[]): void {
+    this.upcoming = runs.filter((run) => !this.branchPoint.played.has(this.cacheKeyOf(run)));
+  }
+
+  /** Takes the results of runs that other threads have simulated. One is used only if this comparison asks for exactly that run. */
+  deliver(results: ReadonlyMap<string, PlayedTry | null>): void {
+    for (const [key, played] of results) this.delivered.set(key, played);
+  }
+
+  *play(commands: Commands, draw = SAME_DRAW): Work<JudgedTry> {
+    return must(yield* this.playRun(this.runOf(commands, draw)), 'a run that is not abandoned');
+  }
+
+  /** Returns a run's result; null if the run was abandoned, or had to recover and did not. */
+  *playRun(run: TryRun): Work<JudgedTry | null> {
+    const played = yield* this.counted(this.resultOf(run));
+    const judged = played && this.judge.judged(played);
+    return run.abandon?.mustRecover === true && judged?.recoveredAfterMs === null ? null : judged;
+  }
+
+  /** Simulates a run without looking at any earlier result. Returns null if the run is abandoned. */
+  simulate({ commands, draw, abandon }: TryRun): Work<PlayedTry | null> {
+    const { branchPoint, until } = this;
+    if (abandon === null) return branchPoint.playUnless(commands, until, () => false, draw);
+    const { judge } = this;
     const idleAt = (commands.at(-1)?.at ?? branchPoint.at) + IDLE_ELECTIONS * judge.electionMs * US_PER_MS;
-    const work = branchPoint.playUnless(commands, until, (run, { from, to }) => {
-      const isIdle = !mayActLate && from < idleAt && idleAt <= to && judge.repeatsWaiting(run);
-      return isIdle || (mustRecover && !judge.canRecover(run)) || !judge.canBeatWaiting(commands, run);
-    });
-    const played = yield* this.counted(work);
-    const judged = played && judge.judged(played);
-    return mustRecover && judged?.recoveredAfterMs === null ? null : judged;
+    const isHopeless: Parameters<BranchPoint['playUnless']>[2] = (run, { from, to }) =>
+      (!abandon.mayActLate && from < idleAt && idleAt <= to && judge.repeatsWaiting(run)) ||
+      (abandon.mustRecover && !judge.canRecover(run)) ||
+      !judge.canBeatWaiting(commands, run);
+    return branchPoint.playUnless(commands, until, isHopeless, draw);
   }
 
   /** Ranks `tries` as the interim report for progress updates. The first of them must be doing nothing. */
@@ -83,13 +111,17 @@ export class Comparison {
 
   /** True if a remedy still beats each rival when both are simulated again, with other random numbers from the remedy's start on. */
   *holdsInRepeats(each: JudgedTry, rivals: readonly JudgedTry[]): Work<boolean> {
-    for (const salt of SALTS) {
-      const draw: Draw = { salt, from: 'branch-point' };
+    // A rival that is stuck until an operator acts would be stuck with any random numbers, so it is not repeated.
+    const repeatedRivals = rivals.filter((rival) => rival.recoveredAfterMs !== null || !rival.needsAction);
+    const draws = SALTS.map((salt): Draw => ({ salt, from: 'branch-point' }));
+    const repeats = draws.flatMap((draw) =>
+      [each, ...repeatedRivals].map(({ commands }) => this.runOf(commands, draw)),
+    );
+    this.expect([...repeats, ...this.upcoming]);
+    for (const draw of draws) {
       const repeated = yield* this.play(each.commands, draw);
       for (const rival of rivals) {
-        // A rival that is stuck until an operator acts would be stuck with any random numbers, so it is not repeated.
-        const isHopeless = rival.recoveredAfterMs === null && rival.needsAction;
-        const other = isHopeless ? rival : yield* this.play(rival.commands, draw);
+        const other = repeatedRivals.includes(rival) ? yield* this.play(rival.commands, draw) : rival;
         if (!gainsOver(repeated, other, this.judge.electionMs)) return false;
       }
     }
@@ -97,12 +129,9 @@ export class Comparison {
   }
 
   private *compare({ tries, search }: Pick<TriesRequest, 'tries' | 'search'>): Work<TriesReport> {
-    const { branchPoint, until } = this;
+    const { branchPoint } = this;
     this.runsAhead = tries.length + 2 + (search === undefined ? 0 : RUNS_OF_A_SEARCH);
-    yield* branchPoint.reach();
-    const reference = yield* this.counted(branchPoint.playReference(until));
-    const untouched = yield* this.counted(branchPoint.play([], until, SAME_DRAW));
-    this.readyJudge = new TriesJudge(branchPoint, until, untouched, reference);
+    yield* this.prepare();
     const played = [this.judge.nothing];
     // If the memory budget has stopped the run before the remedies are due, none can be simulated.
     if (branchPoint.start.run.state === 'full') return this.judge.report(played, new Set(), this.searched);
@@ -115,6 +144,24 @@ export class Comparison {
     this.runsAhead = 0;
     const all = yield* this.withLuckMarked([...played, ...(found?.remedies ?? [])]);
     return this.judge.report(all, yield* this.tiesOf(all), found?.counts ?? this.searched);
+  }
+
+  /** Returns a run's result from the cache, from its simulation here, or from another thread if that one finishes first. */
+  private *resultOf(run: TryRun): Work<PlayedTry | null> {
+    const { played } = this.branchPoint;
+    this.upcoming = this.upcoming.filter(({ key }) => key !== run.key);
+    let result = played.get(this.cacheKeyOf(run)) ?? this.delivered.get(run.key);
+    for (const work = this.simulate(run); result === undefined;) {
+      const step = work.next();
+      if (step.done !== true) yield step.value;
+      result = step.done === true ? step.value : this.delivered.get(run.key);
+    }
+    if (result !== null) played.set(this.cacheKeyOf(run), result);
+    return result;
+  }
+
+  private cacheKeyOf({ commands, draw }: TryRun): string {
+    return keyOf(commands, this.until, draw);
   }
 
   private *counted<T>(work: Work<T>): Work<T> {
@@ -148,8 +195,9 @@ export class Comparison {
     if (winner === undefined || best === 0) return tied;
     for (const other of order.slice(best)) {
       if (!(winner.hasTimedOut || other.hasTimedOut) || !isWithinLuck(winner, other, electionMs)) continue;
-      for (const salt of SALTS) {
-        const draw: Draw = { salt, from: 'incident' };
+      const draws = SALTS.map((salt): Draw => ({ salt, from: 'incident' }));
+      this.expect(draws.flatMap((draw) => [winner, other].map(({ commands }) => this.runOf(commands, draw))));
+      for (const draw of draws) {
         const [a, b] = [yield* this.play(winner.commands, draw), yield* this.play(other.commands, draw)];
         if (isAhead(a.recoveredAfterMs, b.recoveredAfterMs, electionMs)) continue;
         tied.add(other);

@@ -1,8 +1,9 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { SimTime } from '../../model/time.ts';
-import { TRIES_MAX, type SearchCounts, type SearchScope } from '../../model/tries.ts';
+import { TRIES_MAX, type SearchCounts, type SearchScope, type TryRun } from '../../model/tries.ts';
 import { isMissingCommand } from '../../scenario/actions/missing-command.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { SAME_DRAW } from './branch-point.ts';
 import { candidatesOf, NEXT_COMMAND, type Candidate } from './candidates.ts';
 import type { Comparison } from './comparison.ts';
 import { expectedEndMsOf } from './diagnosis.ts';
@@ -63,6 +64,8 @@ class Search {
   private readonly singles: readonly Plan[];
   /** The result of each remedy that was simulated; null if it changed nothing, was only lucky, or was no better than its parts. */
   private readonly results = new Map<Plan, JudgedTry | null>();
+  /** The plans that the search will play in the end, whatever it finds until then. */
+  private certain: readonly Plan[] = [];
 
   constructor(
     private readonly comparison: Comparison,
@@ -91,6 +94,7 @@ class Search {
     const [gentle, stops, kills] = [withForce('none'), withForce('stop'), withForce('kill')];
     const lifts = gentle.filter((plan) => plan.lifts);
     this.comparison.runsAhead = likely.length;
+    this.certain = scope === 'all' ? this.singles : [];
     yield* this.playAll(gentle);
     yield* this.playAll(this.pairsOf(lifts, gentle), 'if they can win');
     yield* this.playAll([...stops, ...kills], 'if they can win');
@@ -153,22 +157,28 @@ class Search {
     const { comparison, results, electionMs } = this;
     const left = plans.filter((plan) => !results.has(plan));
     comparison.runsAhead = Math.max(comparison.runsAhead, left.length);
-    for (const plan of left) {
-      const commands = this.commandsOf(plan);
+    const isWorthPlaying = (plan: Plan) => {
       const isSettled = (each: JudgedTry | null) =>
-        each?.barred === null && !comparison.judge.canBeat(each, commands);
-      if (only === 'if they can win' && [this.nothing, ...results.values()].some(isSettled)) continue;
-      const mayActLate = (plan.lifts ?? plan.isSlow ?? plan.parts) !== undefined;
-      const result = yield* comparison.playWhileHopeful(commands, {
-        mayActLate,
-        mustRecover: only === 'if they recover',
-      });
+        each?.barred === null && !comparison.judge.canBeat(each, this.commandsOf(plan));
+      return only !== 'if they can win' || ![this.nothing, ...results.values()].some(isSettled);
+    };
+    const runOf = (plan: Plan) => this.runOf(plan, only === 'if they recover');
+    for (const [i, plan] of left.entries()) {
+      if (!isWorthPlaying(plan)) continue;
+      const later = this.certain.filter((each) => !results.has(each));
+      comparison.expect([...left.slice(i).filter(isWorthPlaying), ...later].map(runOf));
+      const result = yield* comparison.playRun(runOf(plan));
       const beatsParts = (each: JudgedTry) =>
         this.partsOf(plan).every((part) => gainsOver(each, part, electionMs));
       results.set(plan, result !== null && !result.isRefused && beatsParts(result) ? result : null);
       this.show();
     }
     yield* this.confirmLeader();
+  }
+
+  private runOf(plan: Plan, mustRecover: boolean): TryRun {
+    const mayActLate = (plan.lifts ?? plan.isSlow ?? plan.parts) !== undefined;
+    return this.comparison.runOf(this.commandsOf(plan), SAME_DRAW, { mayActLate, mustRecover });
   }
 
   /**

@@ -116,6 +116,7 @@ class FakeEngine implements SpareEngine {
   findRule = this.act;
   tries = this.act;
   postmortem = this.act;
+  assistTries = this.act;
   huntJob = this.act;
   layoutJob = this.act;
   pointJob = this.act;

@@ -23,6 +23,8 @@ export interface Page {
   startSpareEngine(owner: AbortSignal): SpareEngine;
   /** Starts a queue that spreads independent runs over several spare engines. They go back to the pool when `owner` is aborted. */
   startJobQueue(owner: AbortSignal): JobQueue<SpareEngine>;
+  /** The number of CPU cores that the browser reports. */
+  cores(): number;
   /** Opens SQLite, which is fetched on demand, with the rows of a simulated database. The caller closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStep(place: PathStepRef, stop?: number): void;

@@ -249,6 +249,7 @@ class FakeEngine implements EngineCalls {
   unload = refuseCall;
   tries = refuseCall;
   postmortem = refuseCall;
+  assistTries = refuseCall;
   findFork = refuseCall;
   measureRange = refuseCall;
   summary = refuseCall;

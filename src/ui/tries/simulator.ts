@@ -1,22 +1,25 @@
 import { fail, messageOf, type Result } from '../../base/result.ts';
 import { untilDone } from '../../jobs/until-done.ts';
-import type { SearchScope, TriesProgress, TriesReport } from '../../model/tries.ts';
+import { WorkAhead } from '../../jobs/work-ahead.ts';
+import type { SearchScope, TriesProgress, TriesReport, TryRun } from '../../model/tries.ts';
 import type { TriesRequest } from '../../scenario/document/tries.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { Page } from '../state/page.ts';
 
 /** The worker's time budget per call: short enough that the progress moves and Cancel is noticed. */
 const BUDGET_MS = 150;
+/** The most workers for one search. Each holds its own copy of the run, and a search rarely has enough runs at once for more. */
+const SEARCH_WORKERS_MAX = 8;
 
 /**
  * Simulates mitigations on a spare engine. The engine outlasts a cancelled job, since it caches the run at the branch point and each
- * mitigation's result.
+ * mitigation's result. During a search, further engines simulate candidates on the other cores.
  */
 export class TriesSimulator {
   private engine: SpareEngine | null = null;
 
   constructor(
-    private readonly page: Pick<Page, 'startSpareEngine'>,
+    private readonly page: Pick<Page, 'startSpareEngine' | 'cores'>,
     private readonly onProgress: (request: TriesRequest, progress: TriesProgress) => void,
   ) {}
 
@@ -24,11 +27,23 @@ export class TriesSimulator {
   async play(request: TriesRequest, signal: AbortSignal): Promise<Result<TriesReport>> {
     this.engine ??= this.page.startSpareEngine(new AbortController().signal);
     const { engine } = this;
+    const end = new AbortController();
+    const ahead = new WorkAhead({
+      lend: (owner) => this.page.startSpareEngine(owner),
+      size: request.search === undefined ? 0 : Math.min(SEARCH_WORKERS_MAX, this.page.cores()) - 1,
+      signal: AbortSignal.any([signal, end.signal]),
+      warmUp: (assistant) => assistant.assistTries(request),
+      call: (assistant, run: TryRun) => assistant.assistTries(request, run),
+    });
     const report = await untilDone(
-      () => engine.tries(request, BUDGET_MS),
+      () => engine.tries(request, BUDGET_MS, ahead.takeResults()),
       signal,
-      (progress) => this.onProgress(request, progress),
+      ({ upcoming, ...progress }) => {
+        ahead.expect(upcoming);
+        this.onProgress(request, progress);
+      },
     ).catch((error: unknown) => fail(messageOf(error)));
+    end.abort();
     if (!report.ok && !signal.aborted) this.close();
     return report;
   }
