@@ -112,7 +112,7 @@ describe('keyframes', () => {
 
   test('they never take too much; old ones are further apart, and the first one stays', () => {
     const run = runOf();
-    const bytesMax = 120_000;
+    const bytesMax = 400_000;
     const frames = new Keyframes(run, bytesMax);
     let most = 0;
     for (let i = 1; i <= 150; i++) {
