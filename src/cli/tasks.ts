@@ -2,6 +2,8 @@ import type { Result } from '../base/result.ts';
 import { simulateTradeOffPoint } from '../engine/figures/trade-off-point.ts';
 import type { RuleOffRunResult, SeedTrialResult } from '../engine/index.ts';
 import { runFailureSearchJob, playUntilViolation, simulateLayoutJob } from '../engine/index.ts';
+import { TriesAssistant, type AssistantTask } from '../engine/tries/assistant.ts';
+import type { PlayedTry } from '../engine/tries/played-try.ts';
 import type { SweepTask } from '../headless/sweep.ts';
 import { runSweepTask } from '../headless/sweep.ts';
 import type { HuntJobResult, HuntJob } from '../hunt/index.ts';
@@ -48,6 +50,11 @@ export interface TradeOffPointTask {
   readonly scenario: ScenarioDoc;
 }
 
+/** A task that simulates one candidate of a search for mitigations, for `tries`. */
+export interface MitigationTask extends AssistantTask {
+  readonly kind: 'mitigation';
+}
+
 /** A task that runs one benchmark of the Raft core. */
 export interface RaftBenchTask {
   readonly kind: 'raft-bench';
@@ -69,6 +76,7 @@ export type Task =
   | HuntTask
   | LayoutTask
   | TradeOffPointTask
+  | MitigationTask
   | RaftBenchTask
   | InspectTask;
 export type TaskResult<T extends Task> = T extends FuzzTask
@@ -85,7 +93,12 @@ export type TaskResult<T extends Task> = T extends FuzzTask
             ? PointResults
             : T extends InspectTask
               ? InspectAnswer
-              : SweepSeedResult;
+              : T extends MitigationTask
+                ? PlayedTry | null
+                : SweepSeedResult;
+
+/** This thread's assistant, which keeps the start of a search's runs from task to task. */
+const triesAssistant = new TriesAssistant();
 
 /** Runs one task on the current thread. */
 export function doTask<T extends Task>(task: T): TaskResult<T>;
@@ -103,6 +116,8 @@ export function doTask(task: Task): TaskResult<Task> {
       return simulateLayoutJob(task.job);
     case 'point':
       return simulateTradeOffPoint(task.scenario);
+    case 'mitigation':
+      return triesAssistant.play(task);
     case 'inspect':
       return runInspectTask(task);
     case 'sweep':

@@ -13,7 +13,7 @@ import { timersInUseOf } from '../scenario/document/timers.ts';
 import { withoutFlag, type Args } from './args.ts';
 import { EXIT_FAILED, EXIT_OK, type CliCommand } from './command.ts';
 import type { CliDependencies } from './dependencies.ts';
-import { BASE_URL_FLAG, JSON_FLAG } from './flags.ts';
+import { BASE_URL_FLAG, JOBS_FLAG, JSON_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import {
   loadScenario,
@@ -23,6 +23,8 @@ import {
   type LoadedScenario,
 } from './load-scenario.ts';
 import { RUN_HEAP_SHARE } from './memory.ts';
+import { playOnThreads } from './parallel-search.ts';
+import { readJobsFlag } from './seeds.ts';
 import { formatTable } from './table.ts';
 import { printWriteUp, readWriteUpFlag } from './write-up.ts';
 
@@ -52,6 +54,7 @@ export const TRIES_COMMAND: CliCommand = {
       about:
         'Print an incident report instead, as html or markdown. It describes the scenario with its own fixes, and lists the mitigations as alternatives.',
     },
+    '--jobs': JOBS_FLAG,
     '--json': JSON_FLAG,
     '--base': BASE_URL_FLAG,
   },
@@ -96,7 +99,10 @@ async function compare(
     return fail('tries: --at is missing; expected the time of the mitigations, such as --at 5s');
   const typed = parseTryTexts(args.all('--try'), at);
   if (!typed.ok) return fail(`--${typed.error}`);
-  return triesComparison({
+  const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
+  if (!jobs.ok) return jobs;
+  const memoryBytes = RUN_HEAP_SHARE * deps.heapBytes;
+  const plan = {
     ...(linked === null ? { scenario, authorship: { ...NO_CLICKS, ...viewpoint } } : asSaved(linked)),
     at,
     tries: [...(linked?.all ?? []), ...typed.value],
@@ -104,8 +110,9 @@ async function compare(
     base: args.value('--base'),
     until: given.until ?? linked?.tries.until ?? null,
     allowsRefusals,
-    memoryBytes: RUN_HEAP_SHARE * deps.heapBytes,
-  });
+    memoryBytes,
+  };
+  return triesComparison(plan, playOnThreads(deps.startThread, jobs.value, memoryBytes));
 }
 
 function triesOfLink({ scenario: document, viewpoint }: LoadedScenario): OpenTries | null {

@@ -2,7 +2,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { Comparison, toEnd } from '../engine/tries/comparison.ts';
 import { BranchPoint } from '../engine/tries/branch-point.ts';
 import type { SimTime } from '../model/time.ts';
-import type { TriesComparison } from '../model/tries.ts';
+import type { TriesComparison, TriesReport } from '../model/tries.ts';
 import { english, type Statement } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import { cellsOfTry, columnsOfTries, triesWordsEn } from '../model/words/tries.ts';
@@ -17,12 +17,18 @@ import {
   explicitEnd,
   whyUnplayable,
   type KeptTries,
+  type TriesRequest,
   type Try,
 } from '../scenario/document/tries.ts';
 import { comparisonOfTries, typedNameOfTry } from '../scenario/link/compared-tries.ts';
 import type { Alternatives } from '../scenario/write-up/source.ts';
 import { invalidFaultError, refusedCommandText, userCommandTexts } from './commands.ts';
 import { linkBaseUrl } from './link-base.ts';
+
+/** Plays a comparison to its end. */
+export type PlayComparison = (comparison: Comparison, request: TriesRequest) => Promise<TriesReport>;
+
+const playOnThisThread: PlayComparison = async (comparison, request) => toEnd(comparison.run(request));
 
 export interface TriesPlan {
   readonly scenario: ScenarioDoc;
@@ -52,7 +58,10 @@ export interface ComparedTries {
 }
 
 /** Plays and ranks remedies. Returns the report, its table, and the input for an incident report. */
-export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedTries>> {
+export async function triesComparison(
+  plan: TriesPlan,
+  play = playOnThisThread,
+): Promise<Result<ComparedTries>> {
   const { scenario: document, at, until, authorship } = plan;
   const omitted = authorship ? laterFixesOf({ document, ...authorship }, at) : [];
   const scenario = {
@@ -71,7 +80,11 @@ export async function triesComparison(plan: TriesPlan): Promise<Result<ComparedT
   if (!branchPoint.ok) return branchPoint;
   const scope = plan.all === true ? 'all' : 'likely';
   const search = scope === 'all' || plan.tries.length === 0 ? scope : undefined;
-  const played = toEnd(new Comparison(branchPoint.value, request.until).run({ ...request, search }));
+  const played = await play(new Comparison(branchPoint.value, request.until), {
+    ...request,
+    toggled,
+    search,
+  });
   const tries = played.tries
     .toSorted((a, b) => a.index - b.index)
     .slice(1)

@@ -1,9 +1,13 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
+import { playOnThreads } from '../../src/cli/parallel-search.ts';
+import { doTask } from '../../src/cli/tasks.ts';
+import type { TaskThread } from '../../src/cli/threads.ts';
 import { changedScenario } from '../../src/engine/outcome/testing.ts';
 import { compareTries } from '../../src/engine/tries/comparison.ts';
 import { BranchPoint, Comparison, TriesAssistant } from '../../src/engine/tries/index.ts';
+import { triesComparison } from '../../src/headless/tries.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { defaultTriesEnd, type TriesRequest } from '../../src/scenario/document/tries.ts';
@@ -55,4 +59,26 @@ test.each(
   const { report, delivered } = assisted(request, nth);
   expect(delivered).toBeGreaterThan(1);
   expect(report).toStrictEqual(orThrow(compareTries(request)));
+});
+
+test('the command line’s threads start from the same incident as its own, and have ended when it answers', async () => {
+  const scenario = changedScenario(SCENARIO, ['2s fault id=f fault=cut-link from=capture-b to=store-2']);
+  const plan = { scenario, at: AT, until: null, tries: [], base: null, toggled: [], memoryBytes: 2 ** 29 };
+  const counts = { tasks: 0, open: 0 };
+  const start = (): TaskThread => {
+    counts.open++;
+    return {
+      status: 'idle',
+      run: async (task) => {
+        counts.tasks++;
+        expect(task).toMatchObject({ request: { scenario, toggled: [] }, memoryBytes: plan.memoryBytes });
+        return structuredClone(doTask(task));
+      },
+      close: () => void counts.open--,
+    };
+  };
+  const threaded = await triesComparison(plan, playOnThreads(start, 3, plan.memoryBytes));
+  expect(threaded).toStrictEqual(await triesComparison(plan));
+  expect(counts.tasks).toBeGreaterThan(4);
+  expect(counts.open).toBe(0);
 });
