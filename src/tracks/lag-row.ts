@@ -117,7 +117,14 @@ function groupsOf(holds: readonly Hold[]): Hold[][] {
 function textsOf({ sheet: { words }, labels }: Pen, holds: readonly Hold[]): string[] {
   const cause = words.say((holds[0] as Hold).says);
   const links = holds.flatMap(({ blocked }) => (blocked === null ? [] : [blocked]));
-  const regions = [...new Set(links.flatMap((link) => regionNamedBy(link) ?? []))];
+  // A lock or a request in one Region can hold back the resolved ts of others, so those links are spelled out.
+  const regions = [
+    ...new Set(
+      links.flatMap((each) =>
+        ['via.lock', 'via.region'].includes(each[0]) ? [] : (regionNamedBy(each) ?? []),
+      ),
+    ),
+  ];
   const [link] = links;
   // The cause already names the span's capture.
   const other = link?.[0] === 'via.span' ? words.say([link[0], link[1], null]) : words.say(link ?? '');
@@ -126,7 +133,7 @@ function textsOf({ sheet: { words }, labels }: Pen, holds: readonly Hold[]): str
 }
 
 function drawHolds(pen: Pen, { id, name, holds, spikes }: LagTrack, y: number): void {
-  const lane = new LabelLane(pen.left, pen.sheet.width);
+  const lane = new LabelLane(pen.left, pen.right + 6);
   const shown = holds.filter((hold) => pen.shows(hold));
   for (const [rank, group] of groupsOf(shown).entries()) {
     const [first, last] = [group[0], group.at(-1)] as [Hold, Hold];

@@ -70,7 +70,9 @@ const GAP_PX = 3;
 const NARROW_PX = 560;
 const MARGINS_PX = { wide: { names: 150, scales: 54 }, narrow: { names: 66, scales: 48 } };
 /** The margin for the names grows up to this share of the width, to fit the long IDs of a pasted cluster. */
-const NAMES_SHARE_MAX = 0.26;
+const NAMES_SHARE_MAX = 0.28;
+/** The room that the margin keeps after a long name, enough for a zone. */
+const DETAIL_PX = 48;
 
 export function defaultMapMeasure({ form }: Pick<Tracks, 'form'>): MapMeasure {
   return form === 'map' ? 'writes' : 'lag';
@@ -163,8 +165,12 @@ function withOnly(
 
 function plotOf(groups: readonly RowGroup[], width: number, measure: Sheet['measure']): Sheet['plot'] {
   const { names, scales } = width < NARROW_PX ? MARGINS_PX.narrow : MARGINS_PX.wide;
+  const neededBy = ({ names: [long = '', short = long], detail }: Row) =>
+    width < NARROW_PX
+      ? measure(short, FONTS.name)
+      : measure(long, FONTS.name) + Math.min(DETAIL_PX, measure(detail, FONTS.label));
   const needed = groups.flatMap(({ rows }) =>
-    rows.map((row) => measure((width < NARROW_PX ? row.names.at(-1) : row.names[0]) ?? '', FONTS.name) + 20),
+    rows.map((row) => neededBy(row) + (width < NARROW_PX ? 23 : 29)),
   );
   const x = Math.min(width / 2, Math.max(names, Math.min(NAMES_SHARE_MAX * width, Math.max(0, ...needed))));
   return { x: Math.round(x), w: Math.max(1, Math.round(width - x - scales)) };
@@ -281,8 +287,9 @@ function drawName(
   const x = swatch === undefined ? 6 : 16;
   const room = pen.left - x - 6;
   const isTwoLines = h >= 2 * LINE_PX + 10 && swatch === undefined && detail !== '';
-  // A low track has its band at the bottom, so its name is level with that.
-  const y = isTwoLines ? top + h / 2 - LINE_PX / 2 : top + Math.max(h / 2, h < 48 ? h - 7.5 : 0);
+  // The name of a Region or a server is level with its band, which is at the bottom if there is a lane above it.
+  const bandY = h > 2 * LINE_PX - 4 && h < 48 ? h - 7.5 : h / 2;
+  const y = top + (isTwoLines ? h / 2 - LINE_PX / 2 : bandY);
   if (swatch !== undefined) pen.rect({ color: swatch }, { x: 6, y: y - 3.5, w: 7, h: 7 });
   const name = pen.fitted(names, room, FONTS.name);
   const w = pen.text(name, x, y, { font: FONTS.name, color: isHighlighted ? 'accent' : 'ink' });

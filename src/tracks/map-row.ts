@@ -49,7 +49,7 @@ export function mapGroup(
 function scaleOf(pen: Pen, map: RegionMap, measure: MapMeasure): (cell: number) => LegendItem | null {
   const { labels } = pen;
   const noLeader = { ...PAINTS.trouble, text: labels.legend.noLeader };
-  const graded = (color: 's5' | 'deep', bounds: readonly number[], format: (value: number) => string) => {
+  const graded = (color: 's3' | 'deep', bounds: readonly number[], format: (value: number) => string) => {
     const items = bounds.map((bound, i) => ({ color, opacity: STEPS[i] ?? 1, text: `≤ ${format(bound)}` }));
     for (const item of items) pen.explain(item);
     return (value: number) => items[bounds.findIndex((bound) => value <= bound)] ?? null;
@@ -82,7 +82,7 @@ function scaleOf(pen: Pen, map: RegionMap, measure: MapMeasure): (cell: number) 
   const bounds = STEPS.map((_, i) => highestUs - (STEPS.length - 1 - i) * stepUs).filter(
     (us) => us > lateUs || us === highestUs,
   );
-  const stepOf = graded('s5', map.lags.some(isLate) ? bounds : [], briefly);
+  const stepOf = graded('s3', map.lags.some(isLate) ? bounds : [], briefly);
   return (cell) => {
     const us = map.lags[cell] ?? -1;
     if (map.leaders[cell] === 0) return noLeader;

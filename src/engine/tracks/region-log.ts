@@ -39,6 +39,8 @@ export class RegionLog {
   /** The current Regions in key order. The list is replaced, never mutated. */
   current: readonly RegionRange[] = [];
   private readonly all = new Map<RegionId, RegionHistory>();
+  /** The events of Regions that were created in the present step, and so have no history yet. */
+  private readonly early: RegionTrackEvent[] = [];
   private areRangesStale = true;
   private readonly staleLeaders = new Set<RegionId>();
 
@@ -52,7 +54,9 @@ export class RegionLog {
   }
 
   noteEvent(at: SimTime, event: RegionTrackEvent): void {
-    this.all.get(event.region)?.events.add(at, event);
+    const history = this.all.get(event.region);
+    if (history !== undefined) history.events.add(at, event);
+    else if (this.areRangesStale) this.early.push(event);
   }
 
   noteRange({ region, version }: EventOf<'region.updated'>): void {
@@ -69,6 +73,7 @@ export class RegionLog {
 
   update(world: World): void {
     if (this.areRangesStale) this.readRanges(world);
+    for (const event of this.early.splice(0)) this.all.get(event.region)?.events.add(world.now, event);
     const stores = storesWhere(world, (process) => world.process(process).health !== 'down');
     for (const id of this.staleLeaders) {
       const history = this.all.get(id);

@@ -46,8 +46,8 @@ export function lateRegionsIn({ samples, changefeed }: RegionQuery, range: TimeR
 }
 
 /**
- * Chooses the Regions that get a track of their own in a large cluster. All of `required` do. The rest of the room goes to the `blamed`
- * ones, then to those that were split or merged, then by their lag, and then by their time without a leader.
+ * Chooses the Regions that get a track of their own in a large cluster. All of `required` do. The rest of the room goes to the one
+ * with the highest lag, to the `blamed` ones, to those that were split or merged, and then by lag and by time without a leader.
  */
 export function notableRegions(
   regions: readonly RegionHistory[],
@@ -57,6 +57,8 @@ export function notableRegions(
 ): RegionHistory[] {
   const { grid, until } = query;
   const late = lateRegionsIn(query, grid);
+  const highestUs = Math.max(...late.values());
+  const [latest] = [...late].find(([, us]) => us === highestUs) ?? [];
   const ranked = regions.flatMap((history) => {
     const id = regionTrackId(history.id);
     // Every run begins with an election, which is not notable.
@@ -66,6 +68,7 @@ export function notableRegions(
       history.ranges.between(grid).some(({ at }) => at > 0) || (history.end?.at ?? Infinity) <= grid.to;
     const rank = [
       Number(required.includes(id)),
+      Number(history.id === latest),
       blamed.includes(id) ? blamed.length - blamed.indexOf(id) : 0,
       Number(isReshaped),
       late.get(history.id) ?? 0,
