@@ -8,7 +8,7 @@ import type { UiState } from '../state/store.ts';
 const REFRESH_MS = 100;
 const PAUSE_PER_QUERY_MS = 4;
 /** An answer can also be slow because the engine was busy with a seek, which is no reason to wait long. */
-const PAUSE_MAX_MS = 300;
+const PAUSE_MAX_MS = 400;
 
 interface Answer {
   readonly query: TracksQuery;
