@@ -1,7 +1,7 @@
 import { Users } from 'lucide-react';
 import { type CSSProperties, type ReactNode, useState } from 'react';
 import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
-import { captureProcess, type StoreId } from '../../model/ids.ts';
+import { captureProcess, storeProcessIn, type StoreId } from '../../model/ids.ts';
 import { citiesOfZones, cityOfZone } from '../../scenario/builder/cities.ts';
 import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
 import { distanceTo, shownZones, upstreamZones } from '../../scenario/builder/distances.ts';
@@ -20,7 +20,7 @@ import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
 import { ReadClientItem } from './read-client-item.tsx';
 import { ZoneRoundTripsDialog } from './dialogs.tsx';
-import { storeIdsOf } from '../../scenario/document/ids.ts';
+import { storeIdsOf, storeSpecOf } from '../../scenario/document/ids.ts';
 import { Select, Button } from '../widgets/controls.tsx';
 
 /** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
@@ -236,14 +236,15 @@ function Servers({ zone }: { zone: string }) {
   const frame = useUi((state) => state.shown);
   const strings = say.builder;
   const servers = [
-    ...cluster.stores.map(
+    ...storeIdsOf(cluster).map(
       (store, index) =>
         ({
-          ...store,
+          az: storeSpecOf(cluster, store)?.az,
           kind: 'store',
           index,
-          id: `store-${storeIdsOf(cluster)[index]}`,
-          name: say.map.storeName(storeIdsOf(cluster)[index] ?? 0),
+          store,
+          id: storeProcessIn('upstream', store),
+          name: say.map.storeName(store),
         }) as const,
     ),
     ...cluster.captures.map(
@@ -265,7 +266,8 @@ function Servers({ zone }: { zone: string }) {
     <>
       {servers
         .filter((server) => server.az === zone)
-        .map(({ kind, index, id, name }) => {
+        .map((server) => {
+          const { kind, index, id, name } = server;
           const isDown = frame?.processes.some((row) => row.id === id && row.health === 'down') === true;
           return (
             <li key={id} data-kind={kind} data-down={isDown || undefined}>
@@ -273,7 +275,7 @@ function Servers({ zone }: { zone: string }) {
               {isDown ? (
                 <em>{say.map.down}</em>
               ) : (
-                kind === 'store' && frame !== null && <Replicas frame={frame} store={index + 1} />
+                server.kind === 'store' && frame !== null && <Replicas frame={frame} store={server.store} />
               )}
               <RemoveButton edit={{ do: 'removeServer', kind, index }} name={name} />
             </li>
