@@ -186,7 +186,7 @@ test('the clients leave a city that is lost, and a standby’s first city is los
   const lost = edited(three, lose);
   expect([lost.cluster.clientAz, sideEffectsOf(lose, three, lost)]).toEqual([
     'b1',
-    'That also changed the clients’ zone.',
+    'That also changed the clients’ zone from A1 to B1.',
   ]);
   const { stores } = engineAt(lost, 3 * US_PER_S).frame();
   expect(stores.map(({ health }) => health)).toEqual(['down', 'down', 'up', 'up', 'up']);

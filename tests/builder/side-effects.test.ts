@@ -60,18 +60,18 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     { do: 'removeServer', kind: 'store', index: 3 },
   ],
   [
-    'That also removed “leaders in”, and changed “kill store 4” at 2.000 s and “restart store 4” at 4.000 s.',
+    'That also removed “leaders in”, and changed “kill store 4” at 2.000 s to “kill store 3” and “restart store 4” at 4.000 s to “restart store 3”.',
     five,
     { do: 'removeServer', kind: 'store', index: 1 },
   ],
   ['That also changed “leaders in”, and added the PD leader priorities.', five, { do: 'addCity' }],
   [
-    'That also changed the clients’ zone.',
+    'That also changed the clients’ zone from AZ 1 to AZ 2.',
     after(plain, { do: 'addZone' }),
     { do: 'removeZone', zone: 'az-1' },
   ],
   [
-    'That also removed the downstream cluster and the syncpoints of cf-1, and changed the spans of cf-1.',
+    'That also removed the downstream cluster and the syncpoints of cf-1, and changed the spans of cf-1 from 2 to 1.',
     guarded,
     { do: 'target', ...FEED, target: 'mysql' },
   ],
@@ -102,7 +102,7 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     { do: 'load', load: 'ycsb' },
   ],
   [
-    'That also changed the round trip between AZ 1 and AZ 3, the replicas in City A and the replicas in City B.',
+    'That also changed the round trip between AZ 1 and AZ 3 from 2 ms to 30 ms, the replicas in City A from 3 to 2 and the replicas in City B from 0 to 1.',
     after(plain, { do: 'distance', between: ['az-1', 'az-3'], us: 2_000 }, { do: 'addCity' }),
     { do: 'toCity', zone: 'az-3', city: 'b' },
   ],

@@ -1,7 +1,7 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { absentCommandPredicate } from './commands.ts';
 import { isContinueRunCommand } from './continuation.ts';
-import type { ScenarioDoc } from './document.ts';
+import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 import { isTestWrite } from './test-write.ts';
 
 /** One value in which a document differs from an earlier one. */
@@ -12,6 +12,10 @@ export interface DocumentDifference {
    */
   readonly path: string;
   readonly how: 'removed' | 'changed' | 'added';
+  /** A changed command as it is now. */
+  readonly successor?: ScenarioCommand;
+  /** The old and the new value of a changed number or string. */
+  readonly values?: readonly [from: number | string, to: number | string];
 }
 
 /** The path that includes every other one. */
@@ -41,10 +45,12 @@ export function isOutside(paths: readonly string[]): (difference: DocumentDiffer
 export function commandDifferences({ commands }: ScenarioDoc, after: ScenarioDoc): DocumentDifference[] {
   const isGone = absentCommandPredicate(after.commands);
   const addedCommands = after.commands.filter(absentCommandPredicate(commands));
-  return commands.flatMap((command, index) => {
+  return commands.flatMap((command, index): DocumentDifference | [] => {
     if (!isGone(command) || isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
-    const hasSuccessor = addedCommands.some((each) => each.at === command.at && each.do === command.do);
-    return { path: `commands.${index}`, how: hasSuccessor ? 'changed' : 'removed' };
+    const path = `commands.${index}`;
+    const place = addedCommands.findIndex((each) => each.at === command.at && each.do === command.do);
+    const [successor] = place < 0 ? [] : addedCommands.splice(place, 1);
+    return successor === undefined ? { path, how: 'removed' } : { path, how: 'changed', successor };
   });
 }
 
@@ -57,6 +63,7 @@ export function valueDifferences(
   const path = fields.join('.');
   if (after === undefined || after === null || after === '') return [{ path, how: 'removed' }];
   if (before === undefined || before === null) return [{ path, how: 'added' }];
+  if (isPlainValue(before) && isPlainValue(after)) return [{ path, how: 'changed', values: [before, after] }];
   const [old, now] = [partsOf(before), partsOf(after)];
   if (old === null || now === null) return [{ path, how: 'changed' }];
   return [...new Set([...old.keys(), ...now.keys()])].flatMap((name) =>
@@ -69,6 +76,10 @@ function partsOf(value: unknown): Map<string, unknown> | null {
   if (typeof value !== 'object' || value === null) return null;
   if (!Array.isArray(value)) return new Map(Object.entries(value));
   return value.every(hasId) ? new Map(value.map((item) => [item.id, item])) : null;
+}
+
+function isPlainValue(value: unknown): value is number | string {
+  return typeof value === 'number' || typeof value === 'string';
 }
 
 function hasId(item: unknown): item is { readonly id: string } {

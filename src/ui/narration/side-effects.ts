@@ -5,11 +5,16 @@ import type { DocumentDifference } from '../../scenario/document/differences.ts'
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { cityName } from '../base/city-name.ts';
 import { withZoneNames, zoneNameIn } from '../base/zone-name.ts';
+import { formatRoundTrip } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { commandLabel } from './command-labels.ts';
 
 /** The most changed round trips, or changed commands, that the notice of an edit's side effects names one by one. More are summarized. */
 const NAMED_MAX = 2;
+
+/** The paths of the numbers that a control shows as they are. */
+const COUNT_PATHS =
+  /^(load\.threads|cluster\.(replicas|regionCount|cityReplicas\..+|changefeeds\..+\.spans))$/;
 
 type Before = Pick<AuthoredDocument, 'document' | 'clicks'>;
 
@@ -21,10 +26,15 @@ export function describeSideEffects(
 ): string {
   const words = say.sideEffects;
   const clauses = (['removed', 'changed', 'added'] as const).flatMap((how) => {
-    const paths = differences.filter((each) => verbOf(each) === how).map(({ path }) => path.split('.'));
-    return paths.length === 0 ? [] : words[how](partsAt(paths, before));
+    const own = differences.filter((each) => verbOf(each) === how && !followsFromSpans(each, differences));
+    return own.length === 0 ? [] : words[how](partsOf(own, before));
   });
   return words.sentence(hiddenCaptions === 0 ? clauses : [...clauses, words.hid(hiddenCaptions)]);
+}
+
+/** True for the boundaries of a changefeed's spans if their number has changed too, which says it all. */
+function followsFromSpans({ path }: DocumentDifference, all: readonly DocumentDifference[]): boolean {
+  return path.endsWith('.splitKeys') && all.some((each) => each.path === path.replace(/splitKeys$/, 'spans'));
 }
 
 /** A part is removed or added only as a whole. If a field of it comes or goes, it is changed. */
@@ -36,28 +46,49 @@ function verbOf({ path, how }: DocumentDifference): DocumentDifference['how'] {
   return isField ? 'changed' : how;
 }
 
-function partsAt(paths: readonly (readonly string[])[], { document, clicks }: Before): string[] {
+function partsOf(differences: readonly DocumentDifference[], { document, clicks }: Before): string[] {
   const words = say.sideEffects;
-  const commands = paths.flatMap(([field, index]) =>
-    field === 'commands' ? (document.commands[Number(index)] ?? []) : [],
-  );
-  const isUserAdded = (command: ScenarioCommand) => clicks.includes(document.commands.indexOf(command));
-  const describeCommands = (some: readonly ScenarioCommand[], counted: (count: number) => string) =>
-    some.length > NAMED_MAX ? [counted(some.length)] : some.map((each) => commandAt(each, document));
-  const captions = new Set(paths.filter(([field]) => field === 'beats').map(([, id]) => id)).size;
-  const hasManyDistances = paths.filter(([, field]) => field === 'distances').length > NAMED_MAX;
-  const otherPaths = paths
-    .filter(([field]) => field !== 'commands' && field !== 'beats')
-    .map((fields) => (hasManyDistances && fields[1] === 'distances' ? fields.slice(0, 2) : fields));
+  const changes = differences.map((each) => ({ ...each, fields: each.path.split('.') }));
+  const commands = changes.flatMap(({ fields: [field, index], successor }) => {
+    const command = field === 'commands' ? document.commands[Number(index)] : undefined;
+    if (command === undefined) return [];
+    const label = commandAt(command, document);
+    return {
+      isUserAdded: clicks.includes(Number(index)),
+      text: successor === undefined ? label : words.commandTo(label, shownCommandLabel(successor, document)),
+    };
+  });
+  const describeCommands = (isUserAdded: boolean, counted: (count: number) => string) => {
+    const some = commands.filter((each) => each.isUserAdded === isUserAdded);
+    return some.length > NAMED_MAX ? [counted(some.length)] : some.map(({ text }) => text);
+  };
+  const captions = new Set(
+    changes.filter(({ fields }) => fields[0] === 'beats').map(({ fields }) => fields[1]),
+  ).size;
+  const hasManyDistances = changes.filter(({ fields }) => fields[1] === 'distances').length > NAMED_MAX;
+  const others = changes
+    .filter(({ fields: [field] }) => field !== 'commands' && field !== 'beats')
+    .map((change) => {
+      if (hasManyDistances && change.fields[1] === 'distances')
+        return partAt(change.fields.slice(0, 2), document);
+      const part = partAt(change.fields, document);
+      const [from, to] = shownValuesOf(change, document);
+      return from === undefined || to === undefined ? part : words.fromTo(part, from, to);
+    });
   return [
-    ...describeCommands(commands.filter(isUserAdded), words.ownCommands),
-    ...describeCommands(
-      commands.filter((command) => !isUserAdded(command)),
-      words.scriptedCommands,
-    ),
+    ...describeCommands(true, words.ownCommands),
+    ...describeCommands(false, words.scriptedCommands),
     ...(captions === 0 ? [] : [words.captions(captions)]),
-    ...new Set(otherPaths.map((fields) => partAt(fields, document))),
+    ...new Set(others),
   ];
+}
+
+/** Returns the old and the new value as their control shows them; none for a value that is only a detail of a larger part. */
+function shownValuesOf({ path, values }: DocumentDifference, { cluster }: ScenarioDoc): string[] {
+  if (values === undefined) return [];
+  if (path.startsWith('cluster.distances.')) return values.map((us) => formatRoundTrip(Number(us)));
+  if (path === 'cluster.clientAz') return values.map((zone) => zoneNameIn(cluster, String(zone)));
+  return COUNT_PATHS.test(path) ? values.map(String) : [];
 }
 
 /** Returns a command's label, with the names that the page shows for zones, stores and Regions. */

@@ -9,6 +9,8 @@ export const sideEffects = {
   hid: (count: number) =>
     `hid ${count === 1 ? 'a later caption' : `${count} later captions`}, which you can restore in the Script tool`,
   command: (label: string, time: string) => `“${label}” at ${time}`,
+  commandTo: (command: string, label: string) => `${command} to “${label}”`,
+  fromTo: (part: string, from: string, to: string) => `${part} from ${from} to ${to}`,
   ownCommands: (count: number) => `${count} of your commands`,
   scriptedCommands: (count: number) => `${count} scripted commands`,
   captions: (count: number) => (count === 1 ? 'a caption' : `${count} captions`),
