@@ -5,16 +5,20 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
 import { NO_CLICKS } from '../../scenario/document/authorship.ts';
-import { useUi } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { scenarioFileOf } from '../base/scenario-file.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
 
+const ROUND_TRIP_MIN_MS = 0.1;
+const ROUND_TRIP_MAX_MS = LIMITS.roundTripUs / US_PER_MS;
+
 /** A dialog that edits the round-trip time between each pair of zones, in milliseconds. */
 export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
+  const { controller } = usePage();
   const zones = shownZones(scenario);
   const zonePairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
   // A number is applied when its field is left, and a field that is removed gets no blur event.
@@ -33,8 +37,14 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
         {zonePairs.map(([a, b]) => {
           const roundTripMs = serverRoundTripUs(scenario, a.id, b.id) / US_PER_MS;
           const commit = (input: HTMLInputElement) => {
-            if (!input.reportValidity()) input.valueAsNumber = roundTripMs;
-            else if (input.valueAsNumber !== roundTripMs)
+            if (!input.checkValidity()) {
+              const pair = `${zoneName(a)} ↔ ${zoneName(b)}`;
+              controller.toast(
+                'info',
+                say.builder.badRoundTrip(pair, ROUND_TRIP_MIN_MS, ROUND_TRIP_MAX_MS, roundTripMs),
+              );
+              input.valueAsNumber = roundTripMs;
+            } else if (input.valueAsNumber !== roundTripMs)
               session.edit({
                 do: 'distance',
                 between: [a.id, b.id],
@@ -49,8 +59,8 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
               <input
                 type="number"
                 required
-                min={0.1}
-                max={LIMITS.roundTripUs / US_PER_MS}
+                min={ROUND_TRIP_MIN_MS}
+                max={ROUND_TRIP_MAX_MS}
                 step="any"
                 defaultValue={roundTripMs}
                 className="field num w-[84px] invalid:border-bad"

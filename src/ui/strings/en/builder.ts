@@ -74,6 +74,8 @@ export const builder = {
   distances: 'Distances',
   eachPair: 'Each pair…',
   distancesIntro: 'Round-trip times between availability zones, as reported by ping.',
+  badRoundTrip: (pair: string, min: number, max: number, kept: number) =>
+    `${pair} stays at ${kept} ms: a round trip must be between ${min} and ${max} ms.`,
   servers: { store: 'store', learner: 'learner', capture: 'capture', pd: 'PD' },
   addTo: (server: string, zone: string) => `+ ${server} in ${zone}`,
   capture: (letter: string) => `capture ${letter}`,

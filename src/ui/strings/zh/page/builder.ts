@@ -58,6 +58,8 @@ export const builder: Strings['builder'] = {
   distances: '距离',
   eachPair: '逐对设置…',
   distancesIntro: '可用区之间的往返时延，即 ping 的结果。',
+  badRoundTrip: (pair, min, max, kept) =>
+    `${pair} 仍为 ${kept} ms：往返时延必须在 ${min} 到 ${max} ms 之间。`,
   servers: { store: 'store', learner: 'learner', capture: 'capture', pd: 'PD' },
   addTo: (server, zone) => `+ ${server}（${zone}）`,
   capture: (letter) => `capture ${letter}`,
