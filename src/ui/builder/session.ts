@@ -20,8 +20,9 @@ import { significantRunDifferences } from '../state/run-differences.ts';
 import type { ComparedRun } from '../state/run-differences.ts';
 import type { Page } from '../state/page.ts';
 import type { Edit, Version } from '../state/history.ts';
-import { BUILDER_MOMENT_US, openBuilder } from '../state/navigate.ts';
+import { BUILDER_MOMENT_US, setBuilderMoment } from '../state/navigate.ts';
 import { builderMomentOf } from '../state/screen.ts';
+import { crashOf } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { withStoryDiagramKept } from '../../scenario/library/subject-of.ts';
 import { describeNewlyRefused } from './refused-commands.ts';
@@ -159,7 +160,7 @@ export class BuilderSession {
     const { store } = this.page;
     if (moment > (store.getState().history?.present.document.untilUs ?? 0))
       this.edit({ do: 'length', us: moment });
-    openBuilder(store, 'open-run', moment);
+    setBuilderMoment(store, moment);
   }
 
   /** Ends the preview at the next whole second after what has been computed. Later edits run to that moment too. */
@@ -205,7 +206,7 @@ export class BuilderSession {
         controller.toast('info', edit.error);
         return edit;
       }
-      if (edit.value.to !== undefined) openBuilder(store, 'open-run', edit.value.to);
+      if (edit.value.to !== undefined) setBuilderMoment(store, edit.value.to);
       const authorship = authorshipAfter(present, edit.value.document.commands, 'script');
       return ok({ authorship, ...edit.value });
     });
@@ -236,12 +237,9 @@ export class BuilderSession {
     const moment = builderMomentOf(screen, scenario);
     await controller.seek(moment);
     const { frame, cursor } = store.getState();
-    if (frame === null || !isWanted()) return null;
-    // A pause has stopped the preview early, as when a dialog opens. End it here, so that partial measurements do not pass for full ones.
-    if (frame.run === 'running' && cursor < moment) {
-      this.stopHere();
-      return null;
-    }
+    if (frame === null || !isWanted() || crashOf(store.getState()) !== null) return null;
+    // A pause, as when a dialog opens, interrupts any seek. Only `stopHere` ends the preview, so it continues.
+    if (frame.run === 'running' && cursor < moment) return this.finishedRun(isWanted);
     const [journal, { reads, traffic }] = await Promise.all([
       engine.journal(0, Math.floor(cursor)),
       engine.report(),

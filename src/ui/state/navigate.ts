@@ -1,4 +1,4 @@
-import { US_PER_S } from '../../model/time.ts';
+import { US_PER_S, type SimTime } from '../../model/time.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { withHeadlessEndTime } from './continuation.ts';
 import { lessonClosedAt } from './lesson.ts';
@@ -21,6 +21,11 @@ export function openBuilder(
     openedFromHunt: null,
     lesson: null,
   });
+}
+
+/** Sets how far the builder runs its scenario. This may be called after the engine has replied, so it leaves any dialog open. */
+export function setBuilderMoment(store: UiStore, moment: SimTime): void {
+  store.setState({ screen: { kind: 'builder', from: 'open-run', moment } });
 }
 
 export function openLayoutComparison(store: UiStore, request: LayoutsRequest | null = null): void {
