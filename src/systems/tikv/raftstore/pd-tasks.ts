@@ -1,4 +1,5 @@
-import { stripTs } from '../../../model/key.ts';
+import { decodeRawKey, encodeRawKey, isTableKey, stripTs } from '../../../model/key.ts';
+import { rawKeyBetween } from '../../../model/key-between.ts';
 import { sameEpoch } from '../../../model/region.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { AskSplit, AskSplitResponse, OperatorStep } from '../../pd/msg.ts';
@@ -153,7 +154,16 @@ function middleKey(s: Store, peer: Peer): string[] {
     if (key !== first) middle = key;
     return ++scannedCount <= halfKeyCount || middle === '';
   });
-  return middle === '' ? [] : [middle];
+  return middle === '' ? middleOfImportedData(s, peer) : [middle];
+}
+
+/** An imported Region has a size, but no engine holds its keys. They are assumed to be spread evenly over its range. */
+function middleOfImportedData(s: Store, { keys, region: { startKey, endKey } }: Peer): string[] {
+  if (s.options.sizes === undefined || keys < 2 || isTableKey(startKey)) return [];
+  const rawKeyOf = (boundary: string) =>
+    boundary === '' || isTableKey(boundary) ? '' : decodeRawKey(boundary);
+  const key = rawKeyBetween(rawKeyOf(startKey), rawKeyOf(endKey));
+  return key === null ? [] : [encodeRawKey(key)];
 }
 
 export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: ActorContext): void {
