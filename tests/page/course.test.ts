@@ -73,16 +73,19 @@ test('a step’s short link stands only for an unchanged run', async () => {
   expect(valueOf(await runToOpenFromUrl(new URL(out).hash)).scenario.seed).toBe(9);
 });
 
-test('finished chapters count, and a step is finished at its last stop', async () => {
-  const tab = await openTab('#/design/basics/5');
+test('finished chapters count, and a step is finished only by playing on to its last stop', async () => {
+  const tab = await openTab('#/design/basics/5', { reducedMotion: true });
   const stored = new Map([['raftide.course', 'write leader sink']]);
   vi.stubGlobal('localStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
   await goToLessonStop(tab.controller, 2);
   expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
   // Jump to the lesson's last stop without playing it, as Back from the next lesson does.
   await goToLessonStop(tab.controller, Infinity);
-  expect(firstUnfinishedLesson()).toEqual({ design: 'basics', step: 5 });
-  await goToLessonStop(tab.controller, 3);
+  await tab.opener.openAddress('#/design/basics/5?stop=4');
+  await tab.settled();
+  expect([tab.state.lesson?.index, firstUnfinishedLesson()]).toEqual([3, { design: 'basics', step: 5 }]);
+  await goToLessonStop(tab.controller, 2);
+  await goToLessonStop(tab.controller, 3, 'play');
   expect(LEARNING_PATH_IDS.flatMap(stepsOfLearningPath).filter(isLessonFinished)).toEqual([
     ...stepsOfLearningPath('basics').slice(0, 5),
     { design: 'ticdc', step: 6 },
