@@ -2,6 +2,7 @@ import { fail, ok, type Result } from '../base/result.ts';
 import { JobQueue } from '../jobs/job-queue.ts';
 import { RELEASE_NAME } from '../model/release.ts';
 import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
+import { isLocalLink } from '../ui/base/local-link.ts';
 import { copyText } from '../ui/base/clipboard.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { openTradeOffPlot } from '../ui/state/open-trade-off.ts';
@@ -72,7 +73,7 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
       if (!link.ok) return controller.toast('problem', link.error);
       if (!('kind' in linkOrTarget)) await opener.address.remember();
       if (await copyResult)
-        controller.toast('info', isLocal(link.value) ? say.header.copiedLocal : say.header.copied);
+        controller.toast('info', isLocalLink(link.value) ? say.header.copiedLocal : say.header.copied);
       else controller.toast('problem', `${say.errors.clipboard} ${link.value}`);
     },
     openInNewest() {
@@ -111,9 +112,4 @@ const JOB_WORKERS_MAX = 4;
 /** Returns how many workers a queue of jobs may use. One core is left to the page. */
 function jobWorkerCount(cores: number): number {
   return Math.max(1, Math.min(JOB_WORKERS_MAX, cores - 1));
-}
-
-function isLocal(link: string): boolean {
-  const { protocol, hostname } = new URL(link);
-  return protocol === 'file:' || /^((.+\.)?localhost|127(\.\d+){3}|0\.0\.0\.0|\[::1\])$/.test(hostname);
 }

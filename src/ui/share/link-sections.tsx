@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { isTool } from '../../scenario/link/viewpoint.ts';
 import { saveFile } from '../base/file.ts';
+import { isLocalLink } from '../base/local-link.ts';
 import { editableCaptionsOf } from '../script/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { brokenRuleOf } from '../state/screen.ts';
@@ -138,7 +139,12 @@ export function EmbedSection({ link, title }: { link: SharedLink; title: string 
       <Button
         className="mt-1"
         disabled={snippet === ''}
-        onClick={() => void controller.copy(snippet, say.sharing.snippetCopied)}
+        onClick={() =>
+          void controller.copy(
+            snippet,
+            say.sharing[isLocalLink(link.text) ? 'snippetCopiedLocal' : 'snippetCopied'],
+          )
+        }
       >
         {say.sharing.copySnippet}
       </Button>

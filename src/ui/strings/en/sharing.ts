@@ -31,6 +31,8 @@ export const sharing = {
   embedWords:
     'Embeds the selected view with its playback bar. The host page can control it with postMessage.',
   copySnippet: 'Copy the snippet',
+  snippetCopiedLocal:
+    'Snippet copied, but its address opens only on this computer. For other people, save the run as an HTML file, publish that file, and copy the snippet from there.',
   snippetCopied: 'Snippet copied: paste it into the HTML of a page.',
   clipboard: 'The browser blocked clipboard access. Select the text and copy it manually.',
   demo: 'Playwright demo',

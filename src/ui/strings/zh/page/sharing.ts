@@ -23,6 +23,8 @@ export const sharing: Strings['sharing'] = {
   embed: '嵌入别的页面',
   embedWords: '嵌入所选视图和播放条，宿主页面可以通过消息控制。',
   copySnippet: '复制代码片段',
+  snippetCopiedLocal:
+    '代码已复制，但其中的地址只能在本机打开。要让别人看到，请把这次运行保存为 HTML 文件并发布，再从发布后的页面复制代码。',
   snippetCopied: '已复制，请粘贴到网页的 HTML 中。',
   clipboard: '浏览器不允许复制；请选中文字自行复制。',
   picture: '图片',
