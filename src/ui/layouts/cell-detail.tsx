@@ -140,7 +140,8 @@ function WritesChart({ run }: { run: FailureRunResult }) {
         ]),
   ];
   const box = rect(48, 4, Math.max(1, size.w - 52), Math.max(1, size.h - 26));
-  const plot = { box, scale: logScale(1, 10_000), grid: { tickPx: 44, label: formatAxisTickMs }, layers };
+  const highestMs = Math.max(10_000, ...samples.map(({ value }) => value));
+  const plot = { box, scale: logScale(1, highestMs), grid: { tickPx: 44, label: formatAxisTickMs }, layers };
   const axis = { box: { ...box, y: box.y + box.h, h: 22 }, window: { from: 0, to: LAYOUT_OBSERVED_UNTIL } };
   return (
     <div ref={area} className="relative min-h-50">

@@ -58,7 +58,7 @@ export const layouts = {
     ({ capture: 'no changefeed', 'cut-cities': 'only one city', 'cut-zones': 'one zone in each city' })[
       kind
     ] ?? 'only one zone',
-  seeAll: 'worst case · see all',
+  seeAll: 'highest impact · see all',
   close: 'all cases · close',
   pages: 'Failures',
   previous: 'Previous',

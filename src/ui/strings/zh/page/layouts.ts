@@ -60,7 +60,7 @@ export const layouts: Strings['layouts'] = {
     ({ capture: '没有 changefeed', 'cut-cities': '只有一个城市', 'cut-zones': '每个城市只有一个可用区' })[
       kind
     ] ?? '只有一个可用区',
-  seeAll: '最坏情况 · 查看全部',
+  seeAll: '影响最大 · 查看全部',
   close: '每种情况 · 收起',
   pages: '故障',
   previous: '上一个',
