@@ -16,6 +16,14 @@ test('a long list folds struck steps, and shows the kept ones as shrinking left 
   expect(rows.reduce((sum, row) => sum + (row.is === 'folded' ? row.count : 1), 0)).toBe(30);
 });
 
+test('a command that shrinking has moved is listed at its new time', () => {
+  const rows = shrunkCommandRows(withCommands([kill(5), kill(9)]), { ...withCommands([kill(2)]), kept: [1] });
+  expect(rows).toMatchObject([
+    { is: 'kept', command: { at: 2 } },
+    { is: 'struck', command: { at: 5 } },
+  ]);
+});
+
 test('a lane lasts until the command that ends it, which gets no lane of its own', () => {
   const restart: ScenarioCommand = { at: 5, do: 'restart', process: 'store-1' };
   const lanes = commandEffectLanes([kill(1), restart, kill(7), { at: 8, do: 'reroll', salt: 1 }]);

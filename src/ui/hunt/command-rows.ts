@@ -22,14 +22,13 @@ export function shrunkCommandRows(
   find: Pick<FailingTrial, 'scenario'>,
   { scenario, kept }: Pick<ShrunkRun, 'scenario' | 'kept'>,
 ): readonly ShrunkCommandRow[] {
-  const rowGroups: ShrunkCommandRow[][] = [];
-  for (const [index, original] of find.scenario.commands.entries()) {
+  const rows = find.scenario.commands.map((original, index) => {
     const command = scenario.commands[kept.indexOf(index)];
-    const row: ShrunkCommandRow = {
-      is: command === undefined ? 'struck' : 'kept',
-      index,
-      command: command ?? original,
-    };
+    return { is: command === undefined ? 'struck' : 'kept', index, command: command ?? original } as const;
+  });
+  const rowGroups: ShrunkCommandRow[][] = [];
+  // Shrinking also moves the commands that it keeps, so the original order may no longer be that of the times shown.
+  for (const row of rows.toSorted((a, b) => a.command.at - b.command.at)) {
     const last = rowGroups.at(-1);
     if (row.is === 'struck' && last?.[0]?.is === 'struck') last.push(row);
     else rowGroups.push([row]);
