@@ -74,10 +74,9 @@ function draw(element: Element, parent: Element, omit = HIDDEN_SELECTOR): void {
   }
   // A highlighted phrase has a box on each of its lines.
   for (const each of element.getClientRects()) drawBox(each, style, targetGroup);
-  if (element.matches('input, select, textarea')) {
-    drawField(element as HTMLInputElement | HTMLSelectElement, targetGroup);
-    return;
-  }
+  if (element instanceof HTMLTextAreaElement) return drawTextArea(element, targetGroup);
+  if (element instanceof HTMLInputElement || element instanceof HTMLSelectElement)
+    return drawField(element, targetGroup);
   if (element instanceof HTMLCanvasElement)
     add(targetGroup, 'image', box).setAttributeNS(
       'http://www.w3.org/1999/xlink',
@@ -99,14 +98,30 @@ function draw(element: Element, parent: Element, omit = HIDDEN_SELECTOR): void {
 function drawPseudoElement(element: Element, which: '::before' | '::after', parent: Element): void {
   const style = getComputedStyle(element, which);
   if (!style.content.startsWith('"')) return;
-  const standIn = document.createElement('stand-in');
-  for (const name of style) standIn.style.setProperty(name, style.getPropertyValue(name));
-  standIn.textContent = style.content.slice(1, -1);
+  const standIn = standInWith(style, style.content.slice(1, -1));
   element.setAttribute('data-without', which);
   element.insertAdjacentElement(which === '::before' ? 'afterbegin' : 'beforeend', standIn);
   draw(standIn, parent);
   standIn.remove();
   element.removeAttribute('data-without');
+}
+
+/** The lines of a text area cannot be measured either. A real element with its style and its text briefly covers it. */
+function drawTextArea(field: HTMLTextAreaElement, parent: Element): void {
+  const { x, y } = field.getBoundingClientRect();
+  const standIn = standInWith(getComputedStyle(field), field.value);
+  Object.assign(standIn.style, { position: 'fixed', inset: `${y}px auto auto ${x}px`, margin: 0 });
+  document.body.append(standIn);
+  standIn.scrollTop = field.scrollTop;
+  draw(standIn, parent);
+  standIn.remove();
+}
+
+function standInWith(style: CSSStyleDeclaration, text: string): HTMLElement {
+  const standIn = document.createElement('stand-in');
+  for (const name of style) standIn.style.setProperty(name, style.getPropertyValue(name));
+  standIn.textContent = text;
+  return standIn;
 }
 
 let gradientCount = 0;
