@@ -103,6 +103,11 @@ test('only if no story has all words, those with some are offered', () => {
   expect(search('kafka duplicates').filter(({ isPartial }) => isPartial)).toEqual([]);
 });
 
+test('a misspelled word finds what its nearest spelling finds, and says which', () => {
+  expect(found('deadlok')).toEqual(found('deadlock'));
+  expect(search('deadlok')[0]?.by).toMatch(/deadlock/);
+});
+
 test('an operation without a story finds its action', () => {
   expect(actionNamedBy('rolling restart')?.id).toBe('rollingRestart');
   expect(actionNamedBy('drain a capture')?.id).toBe('drainCapture');

@@ -1,6 +1,7 @@
 import { ACTIONS } from '../actions/index.ts';
 import type { ActionSpec } from '../actions/index.ts';
 import type { ScenarioDoc } from '../document/document.ts';
+import { nearestSpellings } from '../nearest-spelling.ts';
 import { RULES } from '../rules/index.ts';
 import type { RuleSpec } from '../rules/index.ts';
 import { CATALOGUE, STORY_TOPIC_NAMES } from './catalogue.ts';
@@ -9,14 +10,21 @@ import { publishedDesignOfStory, PUBLISHED_DESIGNS } from './designs.ts';
 import { libraryDoc } from './index.ts';
 import { keywordsOf, TOPIC_KEYWORDS } from './keywords.ts';
 import { bugsOf } from './known-bugs.ts';
-import { hasWordPrefix, hasSimilarWord, hasWholeWord, toSearchableText, wordsOf } from './text-match.ts';
+import {
+  hasWordPrefix,
+  hasSimilarWord,
+  hasWholeWord,
+  toSearchableText,
+  wordsIn,
+  wordsOf,
+} from './text-match.ts';
 import type { Searchable } from './text-match.ts';
 
 /** A result of the search for built-in scenarios, which the gallery, the command palette and `raftide list WORDS` share. */
 
 export interface StoryMatch extends StoryListing {
   readonly story: ScenarioDoc;
-  /** The keyword, bug report or protocol rule through which the search found the story; null if its own text or its topic matched. */
+  /** The keyword, bug report, protocol rule or corrected spelling through which the search found the story; null if its own text or its topic matched. */
   readonly by: string | null;
   /** True if no story has all words of the query, and this one has some of them. */
   readonly isPartial: boolean;
@@ -69,6 +77,8 @@ const STOP_WORDS = new Set([
   'to',
   'with',
 ]);
+/** A shorter word is one letter away from too many others to be corrected. */
+const CORRECTED_LETTERS_MIN = 5;
 const ISSUE_REF_PATTERN = /[\w-]+#\d+/g;
 const ISSUE_URL = /^\S*github\.com\/[\w-]+\/([\w-]+)\/(?:issues|pull)\/(\d+)\S*$/;
 /** Matches a query that is one issue number or rule id, which must not be split into words. */
@@ -76,7 +86,7 @@ const ONE_TERM = /^(?:\S+#\d+|r-\S+)$/i;
 
 /**
  * Indexes the library once, and returns a search function. That returns the stories that have all words of a query, best first, or else
- * those that have some. For an empty query it returns the whole catalogue.
+ * those that have some. If there are none, it corrects the spelling. For an empty query it returns the whole catalogue.
  */
 export function storySearch(translation: Translation = ENGLISH): (query: string) => readonly StoryMatch[] {
   const entries = CATALOGUE.flatMap((listing): Entry[] => {
@@ -89,12 +99,33 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
       ? [wordsOf(normalizedQuery).join('')]
       : wordsOf(normalizedQuery);
     if (words.length === 0 && normalizedQuery !== '') return [];
-    const fullMatches = entries.flatMap((entry) => matchOf(entry, words) ?? []);
-    const isPartial = fullMatches.length === 0;
-    return (isPartial ? partialMatches(entries, words) : fullMatches)
-      .toSorted((a, b) => a.rank - b.rank)
-      .map(({ entry: { id, group, level, story }, by }) => ({ id, group, level, story, by, isPartial }));
+    const matches = searchWords(entries, words);
+    if (matches.length > 0 || ONE_TERM.test(normalizedQuery)) return matches;
+    const corrected = correctSpelling(entries, words);
+    return searchWords(entries, corrected).map((match) => ({
+      ...match,
+      by: match.by ?? corrected.join(' '),
+    }));
   };
+}
+
+function searchWords(entries: readonly Entry[], words: readonly string[]): StoryMatch[] {
+  const fullMatches = entries.flatMap((entry) => matchOf(entry, words) ?? []);
+  const isPartial = fullMatches.length === 0;
+  return (isPartial ? partialMatches(entries, words) : fullMatches)
+    .toSorted((a, b) => a.rank - b.rank)
+    .map(({ entry: { id, group, level, story }, by }) => ({ id, group, level, story, by, isPartial }));
+}
+
+/** Replaces each word by the word of a title or keyword that it is a misspelling of, if there is one. */
+function correctSpelling(entries: readonly Entry[], words: readonly string[]): string[] {
+  const vocabulary = [...new Set(entries.flatMap(({ tiers }) => tiers.slice(0, 2).flat().flatMap(wordsIn)))];
+  return words.map((word) => {
+    const similar = vocabulary.filter(
+      (each) => each[0] === word[0] && Math.abs(each.length - word.length) <= 1,
+    );
+    return (word.length >= CORRECTED_LETTERS_MIN ? nearestSpellings(word, similar, 1)[0] : word) ?? word;
+  });
 }
 
 /**

@@ -45,6 +45,11 @@ export function wordsOf(query: string): readonly string[] {
   return query.toLowerCase().match(/\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu) ?? [];
 }
 
+export function wordsIn({ letters, edges }: Searchable): string[] {
+  const positions = [...edges];
+  return positions.slice(1).map((end, i) => letters.slice(positions[i], end));
+}
+
 export function hasWholeWord(text: Searchable, word: string): boolean {
   return startsOf(text, word).some((start) => text.edges.has(start + word.length));
 }
