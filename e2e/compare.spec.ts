@@ -64,18 +64,19 @@ test('one click runs the example, which outlasts a closed dock, fits it, and fol
   await page.getByRole('button', { name: 'Tools', exact: true }).click();
   await expect(tool).toHaveCount(0);
   await page.keyboard.press('v');
-  await expect(tool.locator('[data-effects]')).toContainText(/worse.*writes typically take/, {
+  await expect(tool.locator('[data-effects]')).toContainText(/worse.*the median write takes/, {
     timeout: 60_000,
   });
+  const medians = tool.getByRole('row', { name: /^Median/ }).getByRole('cell');
+  await expect(medians).toHaveCount(2);
+  for (const cell of await medians.allInnerTexts())
+    await expect(tool.locator('[data-effects]')).toContainText(cell.split(/\s/)[0] ?? '');
   const heads = tool.getByRole('columnheader');
   await expect(heads).toHaveText(['0–6 s', 'this run', 'variant']);
   expect(await tool.locator('[data-view]').evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
   await page.evaluate(() => window.raftide.selectRange({ from: 1, to: 1.5 }));
   await expect(heads.first()).toHaveText('1–1.5 s');
-  await expect(tool.getByRole('row', { name: /^Median/ }).getByRole('cell')).toHaveText([
-    /^3\.\d ms/,
-    /^[23]\d ms/,
-  ]);
+  await expect(medians).toHaveText([/^3\.\d ms/, /^[23]\d ms/]);
 
   await tool.getByLabel('What changes in the variant').selectOption('seed');
   const seed = tool.getByRole('textbox', { name: 'Seed' });
@@ -100,4 +101,15 @@ test('the example of a story about a rule goes without it, by keys alone, and ca
   await tool.getByRole('button', { name: 'Remove without R-FLUSH-LEADER' }).click();
   await example.click();
   await expect(tool.locator('[data-effects]')).toContainText('causality is violated');
+});
+
+test('a variant opens as a run of its own, and Back returns to the original', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '1.5s');
+  const tool = await openTool(page, 'Another setting or rule');
+  await tool.locator('[data-example]').click();
+  const original = page.url().split('?')[0];
+  await tool.getByRole('button', { name: 'Open the variant' }).click({ timeout: 60_000 });
+  await expect(page).toHaveURL(/#v2/);
+  await page.goBack();
+  await expect.poll(() => page.url().split('?')[0]).toBe(original);
 });

@@ -336,7 +336,7 @@ function effectText({ figure, subject, a, b, isUsual }: Effect): string {
     case 'failedWrites':
       return `${countWithNoun(b, 'write')} failed instead of ${formatCount(a)}`;
     case 'latency':
-      return `writes ${isUsual === true ? `usually take ${formatRoundedMs(b)}` : `take ${formatRoundedMs(b)} on average`} instead of ${formatRoundedMs(a)}`;
+      return `writes ${isUsual === true ? 'that do not stall ' : ''}take ${formatRoundedMs(b)} on average instead of ${formatRoundedMs(a)}`;
     case 'lag':
       return `${subject} up to ${formatRoundedMs(b)} behind instead of ${formatRoundedMs(a)}`;
     case 'crossZoneBytes':

@@ -119,7 +119,7 @@ function claimsOf(own: Counted, other: Counted): readonly (readonly [RegExp, ...
     [pattern('COUNT had no response yet'), own.waiting],
     [pattern('COUNT writes? failed or timed out'), own.failed],
     [pattern('took TIME on average instead of TIME'), own.meanUs, other.meanUs],
-    [pattern('typically took TIME instead of TIME'), own.usualUs, other.usualUs],
+    [pattern('stall averaged TIME instead of TIME'), own.usualUs, other.usualUs],
     [pattern('Lag peaked at TIME'), own.lagUs],
     [pattern('fell TIME behind'), own.lagUs],
   ];

@@ -149,6 +149,7 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
 
 /** The summary of a comparison: the differences beyond random variation, and each run's outcome. */
 function Findings({ sides }: { sides: RunComparison }) {
+  const page = usePage();
   const isTooSoon = endsTooSoonAfterDivergence(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
     <div>
@@ -161,6 +162,11 @@ function Findings({ sides }: { sides: RunComparison }) {
             <dt className="font-semibold">{say.compare.sides[side]}</dt>
             <dd className="flex flex-wrap items-center gap-x-3 gap-y-1">
               <SideOutcome side={sides[side]} />
+              {side === 'b' && (
+                <Button onClick={() => void page.openDocument(sides.b.scenario)}>
+                  {say.compare.openVariant}
+                </Button>
+              )}
             </dd>
           </div>
         ))}

@@ -1,6 +1,6 @@
-import type { Effect } from '../../model/outcome.ts';
 import { isConclusiveAfterOnePair, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import { describeReadDifference } from '../../model/describe-outcome.ts';
+import type { ComparedEffect } from '../state/comparison.ts';
 import { say, tell } from '../strings/index.ts';
 
 /**
@@ -11,7 +11,7 @@ const CLAUSES_MAX = 3;
 
 /** Describes how the second of two runs differs beyond chance. A mixed result is called neither better nor worse. */
 export function describeRunDifference(
-  effects: readonly Effect[],
+  effects: readonly ComparedEffect[],
   who: 'variant' | 'edit',
   isTooSoon = false,
 ): string {
@@ -27,7 +27,7 @@ export function describeRunDifference(
   return words.mixed(words.who[who], pairs, gain, price);
 }
 
-function listOf(effects: readonly Effect[]): string {
+function listOf(effects: readonly ComparedEffect[]): string {
   const words = say.difference;
   // "Once started" is said once, and holds for the lags that follow.
   const first = effects.find(({ isAfterStart }) => isAfterStart);
@@ -36,7 +36,7 @@ function listOf(effects: readonly Effect[]): string {
   return words.list(omittedCount > 0 ? [...clauses, words.more(omittedCount)] : clauses);
 }
 
-function clauseOf({ figure, subject, a, b, isUsual }: Effect, tellsStart: boolean): string {
+function clauseOf({ figure, subject, a, b, isUsual, isMedian }: ComparedEffect, tellsStart: boolean): string {
   const words = say.difference;
   switch (figure) {
     case 'lag':
@@ -45,6 +45,7 @@ function clauseOf({ figure, subject, a, b, isUsual }: Effect, tellsStart: boolea
     case 'viewsRestarted':
       return words[figure](subject ?? '', b, a);
     case 'latency':
+      if (isMedian === true) return words.medianLatency(b, a);
       return words[isUsual === true ? 'usualLatency' : 'latency'](b, a);
     case 'withoutService':
     case 'failedWrites':

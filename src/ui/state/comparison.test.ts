@@ -7,7 +7,7 @@ import { NO_REPLICATION, outcomeWith } from '../../model/testing.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { testFrame } from '../base/testing.ts';
-import { compareRuns } from './comparison.ts';
+import { compareRuns, withMedians } from './comparison.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { NO_SERIES } from './testing.ts';
 
@@ -166,4 +166,10 @@ it('fails with the reason when a run cannot be built, or when it is stopped', as
     closed.close(),
   );
   expect(await stopped).toEqual({ ok: false, error: 'closed' });
+});
+
+it('states a difference in the usual latency as medians, unless they hide it', () => {
+  const effect = { figure: 'latency', subject: null, a: 3.3, b: 17, isUsual: true } as const;
+  expect(withMedians(effect, { a: 3.3, b: 21 })).toMatchObject({ a: 3.3, b: 21, isMedian: true });
+  expect(withMedians(effect, { a: 3.3, b: 3.4 })).toBe(effect);
 });

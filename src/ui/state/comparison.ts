@@ -19,11 +19,14 @@ export interface ComparedRunResult {
   readonly measureRange: SpareEngine['measureRange'];
 }
 
+/** A difference between two runs. With `isMedian`, its latencies are the medians that the comparison's table shows. */
+export type ComparedEffect = Effect & { readonly isMedian?: true };
+
 export interface RunComparison {
   readonly a: ComparedRunResult;
   readonly b: ComparedRunResult;
   /** The differences between the two runs that are beyond chance. */
-  readonly effects: readonly Effect[];
+  readonly effects: readonly ComparedEffect[];
 }
 
 const CHART_POINT_COUNT = 240;
@@ -80,11 +83,26 @@ export async function compareRuns(
       [compared(a.value), compared(b.value)],
       engine.signal,
     );
-    return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
+    if (!effects.ok) return effects;
+    const medianOf = async (side: 0 | 1) =>
+      (await engines[side].measureRange({ from: 0, to })).writeP50Ms ?? 0;
+    const shown = effects.value.map(async (effect) =>
+      effect.isUsual === true ? withMedians(effect, { a: await medianOf(0), b: await medianOf(1) }) : effect,
+    );
+    return ok({ a: a.value, b: b.value, effects: await Promise.all(shown) });
   };
   const sides = await compare().catch((error: unknown) => fail(messageOf(error)));
   if (!sides.ok) for (const engine of engines) engine.close();
   return sides;
+}
+
+/**
+ * The engine compares the mean of the writes that did not stall, which the table does not show. If the medians have changed at least half
+ * as much, they state the same difference in the table's figures.
+ */
+export function withMedians(effect: Effect, medians: { a: number; b: number }): ComparedEffect {
+  const isShownByMedians = (medians.b - medians.a) / (effect.b - effect.a) >= 0.5;
+  return isShownByMedians ? { ...effect, ...medians, isMedian: true } : effect;
 }
 
 function compared({ scenario, report: { checks, outcome } }: ComparedRunResult) {

@@ -3,6 +3,7 @@ export const compare = {
   intro:
     'Compare this run with a variant. Both receive the same requests unless their seeds differ. A difference is reported only if it reproduces when both runs are repeated.',
   sides: { a: 'this run', b: 'variant' },
+  openVariant: 'Open the variant',
   what: 'What changes in the variant',
   kinds: {
     off: 'disable a safety rule',

@@ -68,8 +68,10 @@ export const difference = {
     `${formatCount(failed)} ${failed === 1 ? 'write fails' : 'writes fail'} instead of ${formatCount(other)}`,
   latency: (ms: number, otherMs: number) =>
     `writes take ${formatRoundedMs(ms)} on average instead of ${formatRoundedMs(otherMs)}`,
+  medianLatency: (ms: number, otherMs: number) =>
+    `the median write takes ${formatRoundedMs(ms)} instead of ${formatRoundedMs(otherMs)}`,
   usualLatency: (ms: number, otherMs: number) =>
-    `writes typically take ${formatRoundedMs(ms)} instead of ${formatRoundedMs(otherMs)}`,
+    `writes that don’t stall take ${formatRoundedMs(ms)} on average instead of ${formatRoundedMs(otherMs)}`,
   lag: (id: string, ms: number, otherMs: number) =>
     `${id} is up to ${formatRoundedMs(ms)} behind instead of ${formatRoundedMs(otherMs)}`,
   lagAfterStart: (id: string, ms: number, otherMs: number) =>

@@ -4,6 +4,7 @@ export const compare: Strings['compare'] = {
   intro:
     '运行两次：一次保持原样，一次按你的选择修改。随机种子相同时，请求序列也相同。只有重复运行时能复现的差异才算数。',
   sides: { a: '这次运行', b: '变体' },
+  openVariant: '打开变体',
   what: '变体的改动',
   kinds: {
     off: '关闭一条规则',

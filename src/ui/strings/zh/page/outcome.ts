@@ -53,7 +53,10 @@ export const outcome: Strings['outcome'] = {
 export const difference: Strings['difference'] = {
   withoutService: (ms, otherMs) => `写入不可用 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
   failedWrites: (failed, other) => `${formatCount(failed)} 次写入失败，而不是 ${formatCount(other)} 次`,
-  usualLatency: (ms, otherMs) => `写入通常耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
+  medianLatency: (ms, otherMs) =>
+    `写入延迟的中位数为 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
+  usualLatency: (ms, otherMs) =>
+    `未被阻塞的写入平均耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
   latency: (ms, otherMs) => `写入平均耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
   lag: (id, ms, otherMs) => `${id} 最多落后 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
   lagAfterStart: (id, ms, otherMs) =>
