@@ -66,8 +66,8 @@ export const measureTracks: Section = async (newPage) => {
   }
 };
 
-async function measure(page: Page, name: string, work: () => Promise<unknown>): Promise<void> {
-  const found = await traced(page, async () => void (await work()));
+async function measure(page: Page, name: string, work: () => Promise<void>): Promise<void> {
+  const found = await traced(page, work);
   line(`${name}: frames per second`, (1_000 * found.frames) / TRACE_MS, '');
   frameLines(name, found);
 }

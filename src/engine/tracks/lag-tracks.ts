@@ -92,7 +92,7 @@ function spikesAndHolds(
 }
 
 /** Returns what held a lag back in a range, apart from the waits of a healthy cluster. */
-export function holdsDuring(causes: WaitCauseTrack, range: TimeRange): Hold[] {
+function holdsDuring(causes: WaitCauseTrack, range: TimeRange): Hold[] {
   const periods = causes.between(range.from, range.to);
   return periods.flatMap(({ says, isFailure, blocked, from, to }, index) => {
     if (HEALTHY_LAG_CAUSES.has(says[0]) || says[0] === 'cause.unknown') return [];

@@ -82,9 +82,17 @@ interface BandsOfRegions {
 function bandsOf(regions: readonly RegionRange[], startKeys: readonly string[]): BandsOfRegions {
   return {
     regions,
-    first: regions.map(({ startKey }) => lastIndexWhere(startKeys, (key) => key <= startKey)),
-    last: regions.map(({ endKey }) => lastIndexWhere(startKeys, (key) => endKey === '' || key < endKey)),
+    first: regions.map((region) => firstBandOf(region, startKeys)),
+    last: regions.map((region) => lastBandOf(region, startKeys)),
   };
+}
+
+function firstBandOf({ startKey }: RegionRange, startKeys: readonly string[]): number {
+  return lastIndexWhere(startKeys, (key) => key <= startKey);
+}
+
+function lastBandOf({ endKey }: RegionRange, startKeys: readonly string[]): number {
+  return lastIndexWhere(startKeys, (key) => endKey === '' || key < endKey);
 }
 
 /** Adds a sample to a column of the map. `share` is the part of the sample's time that is in this column. */
@@ -129,7 +137,7 @@ function addLeaders(
       // Every Region begins with an election, which would otherwise fill a whole column.
       const range = period.store === 0 && period.from > bornAt ? ranges.valueAt(period.from) : undefined;
       if (range === undefined) continue;
-      const { first: [firstBand = 0] = [], last: [lastBand = 0] = [] } = bandsOf([range], startKeys);
+      const [firstBand, lastBand] = [firstBandOf(range, startKeys), lastBandOf(range, startKeys)];
       const first = Math.max(0, Math.floor((period.from - from) / columnUs));
       for (let column = first; column < columns && from + column * columnUs < period.to; column++) {
         const offset = column * startKeys.length;

@@ -15,7 +15,7 @@ import { indexOfKey, readResolvedTs } from './resolved-ts-reader.ts';
 import type { SpanRanges } from './resolved-ts-reader.ts';
 
 /** The memory for all columns. It holds an hour of six Regions at full resolution, or two minutes of a thousand. */
-export const SAMPLES_BYTES_MAX = 16_000_000;
+const SAMPLES_BYTES_MAX = 16_000_000;
 /** The measured size of a column without its values, and that of a reference to a Region. */
 const COLUMN_BYTES = 340;
 const REFERENCE_BYTES = 8;

@@ -87,9 +87,11 @@ function RecordButton({ shots }: { shots: (() => Promise<AsyncIterable<Shot>>) |
     const { store: runStore } = controller.run;
     const { signal } = runStore;
     signal.addEventListener('abort', () => abort.abort());
-    const previousCursor = store.getState().cursor;
+    const { cursor: previousCursor, isDockTall } = store.getState();
     controller.pause();
     runStore.setState({ filmedFrom: previousCursor });
+    // The video shows the cluster diagram, which a full-height tool such as the Timeline covers.
+    runStore.setState({ isDockTall: false });
     setShare(0);
     try {
       const videoBlob = await renderVideo(controller, await shots(), setShare, abort.signal);
@@ -99,7 +101,7 @@ function RecordButton({ shots }: { shots: (() => Promise<AsyncIterable<Shot>>) |
     }
     setShare(null);
     if (!signal.aborted) await controller.seek(previousCursor);
-    runStore.setState({ filmedFrom: null });
+    runStore.setState({ filmedFrom: null, isDockTall });
   };
   return share === null ? (
     <Button disabled={shots === null} onClick={() => void record()}>

@@ -48,7 +48,7 @@ export function zoomTracksTo({ store }: Controller, tracksZoom: TimeRange | null
 }
 
 /** Returns the range from just before the narrated action until its effects have ended, or are likely to; null if no action is narrated. */
-export function rangeOfAction(state: UiState): TimeRange | null {
+function rangeOfAction(state: UiState): TimeRange | null {
   const { episode, experiment, cursor, untilUs } = state;
   if (episode === null) return null;
   const end = experiment?.closedAt ?? Math.max(cursor, episode.from + defaultWindowUs(state) / 2);

@@ -27,13 +27,19 @@ export function useTracksLayout(
   options: Omit<TracksLayoutOptions, 'words' | 'measure'>,
 ): TracksLayout | null {
   const { store } = usePage();
-  const fontsAndLanguage = `${useFontLoads()} ${useUi(({ language }) => language)}`;
+  const [fontLoads, language] = [useFontLoads(), useUi((state) => state.language)];
+  // A font that loads late, or another language, changes the width of every text. A new identity makes the layout measure them again.
+  const text = useMemo(() => ({ fontLoads, language, measure: textWidth }), [fontLoads, language]);
   return useMemo(
     () =>
-      tracks === null || options.width < WIDTH_MIN_PX || fontsAndLanguage === ''
+      tracks === null || options.width < WIDTH_MIN_PX
         ? null
-        : layoutTracks(tracks, { ...options, words: trackWords(store.getState().shown), measure: textWidth }),
-    [tracks, options, store, fontsAndLanguage],
+        : layoutTracks(tracks, {
+            ...options,
+            words: trackWords(store.getState().shown),
+            measure: text.measure,
+          }),
+    [tracks, options, store, text],
   );
 }
 
