@@ -78,7 +78,7 @@ test('a stretch of the run is saved as a WebM film @full', async ({ page }) => {
   await openSheet(page);
   await page.getByLabel('from', { exact: true }).fill('2.9s');
   await page.getByLabel('to', { exact: true }).fill('3.0s');
-  await expect(page.getByText('6 pictures')).toBeVisible();
+  await expect(page.getByText('6 frames')).toBeVisible();
   const saving = page.waitForEvent('download', { timeout: 60_000 });
   await showPixels(page);
   await page.getByRole('button', { name: 'Record' }).click();

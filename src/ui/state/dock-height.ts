@@ -17,7 +17,7 @@ const LOW_WATERFALL_PX = 226;
 /** Half of a low window leaves room for three stores. A larger cluster gets this much more. */
 const MORE_STORES_PX = 60;
 /** The height that the Timeline would like, the least with which it is useful, and what it leaves for the cluster diagram. */
-const TIMELINE_PX = { wanted: 620, least: 490, leftAbove: 390 };
+const TIMELINE_PX = { wanted: 620, least: 420, leftAbove: 470 };
 const MIN_HEIGHT_PX = 170;
 /**
  * The height that the tool panel (dock) leaves free, unless the window is very low: the header, the narration and the playback controls. On
