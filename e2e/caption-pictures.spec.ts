@@ -86,9 +86,9 @@ const DRAWN: Readonly<Record<string, Partial<Record<PictureId, string>>>> = {
     sorter: '[data-parts="sorter:name"]',
     spans: '[data-parts="spans:target"]',
     copies: '[data-parts="copies:capture"]',
-    relay: '[data-parts~="role:leader"]',
     alerts: '.stage-subject .drawing',
   },
+  'fr-agent-crash?t=1s&stage=plain': { relay: '[data-parts~="role:leader"]' },
   'one-write?t=1.2s': {
     writes: '.write-scene:not([data-election])',
     election: '.write-scene[data-election]',

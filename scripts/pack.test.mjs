@@ -22,6 +22,7 @@ import { ensureBrowser } from './browser.mjs';
 import { readSource, root } from './sources.mjs';
 import { deadLinks } from './links.mjs';
 import { stepsOf } from './shown-commands.mjs';
+import { decodeLink } from '../src/scenario/link/codec.ts';
 import { UNDO_LESSONS } from '../src/scenario/library/lessons/undo.ts';
 
 const BUILD_MS = 600_000;
@@ -251,44 +252,45 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     );
   });
 
-  test.skipIf(lacksFfmpeg)('the talk tells what each verb cost, and leaves a video that moves @full', () => {
-    expect(node('talk/talk.js', '--rehearse').split('\n')).toEqual([
-      expect.stringMatching(/^You split Region 2 in two\. \S/),
-      expect.stringMatching(/^You merged Region 4 into 5\. \S/),
-      expect.stringMatching(/^You transferred the leader of Region 3 to store 1\. \S/),
-      expect.stringMatching(/^You killed capture B\. .* s behind\.$/),
-      'All checks passed.',
-      '',
-    ]);
-    const probe = (/** @type {string} */ file) =>
-      run(
+  test.skipIf(lacksFfmpeg)(
+    'the talk’s link is recorded caption by caption, as a video that moves @full',
+    async () => {
+      const link = await decodeLink(readSource('examples/talk/link.txt').trim());
+      const captions = link.ok ? link.value.doc.beats.map(({ caption }) => caption.replaceAll('**', '')) : [];
+      expect(node('talk/talk.js', '--rehearse').replaceAll('\u00a0', ' ').split('\n')).toEqual([
+        ...captions,
+        '',
+      ]);
+      const probe = (/** @type {string} */ file) =>
+        run(
+          folder,
+          'ffprobe',
+          '-v',
+          'error',
+          '-show_entries',
+          'stream=codec_name,width,height',
+          '-of',
+          'csv=p=0',
+          file,
+        ).trim();
+      expect([probe('talk.mp4'), probe('talk.png')]).toEqual(['h264,1280,720', 'png,1280,720']);
+      // Of frames that look alike, `mpdecimate` keeps the first. A still video would have one or two.
+      const frames = run(
         folder,
-        'ffprobe',
+        'ffmpeg',
         '-v',
         'error',
-        '-show_entries',
-        'stream=codec_name,width,height',
-        '-of',
-        'csv=p=0',
-        file,
-      ).trim();
-    expect([probe('talk.mp4'), probe('talk.png')]).toEqual(['h264,1280,720', 'png,1280,720']);
-    // Of frames that look alike, `mpdecimate` keeps the first. A still video would have one or two.
-    const frames = run(
-      folder,
-      'ffmpeg',
-      '-v',
-      'error',
-      '-i',
-      'talk.mp4',
-      '-vf',
-      'mpdecimate',
-      '-f',
-      'framecrc',
-      '-',
-    );
-    expect(frames.match(/^0,/gm)?.length).toBeGreaterThanOrEqual(9);
-  });
+        '-i',
+        'talk.mp4',
+        '-vf',
+        'mpdecimate',
+        '-f',
+        'framecrc',
+        '-',
+      );
+      expect(frames.match(/^0,/gm)?.length).toBeGreaterThanOrEqual(9);
+    },
+  );
 
   test('the article steers its two runs, and quotes each @full', async () => {
     const browser = await chromium.launch({

@@ -11,7 +11,7 @@ import type { CaptionSpec } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { encodeLink } from '../../src/scenario/link/codec.ts';
 import { editStoryText } from '../../src/ui/script/edit-story-text.ts';
-import { needsLesson } from '../../src/ui/share/lesson-address.ts';
+import { lessonToScript, needsLesson } from '../../src/ui/share/lesson-address.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
 import { pictureInView } from '../../src/ui/state/picture-in-view.ts';
@@ -98,6 +98,7 @@ test.each([
   ['#/healthy-cluster?t=1s', { show: 'stage' }],
   ['#/healthy-cluster?t=1s&log=2', { show: 'stage', region: 2 }],
   ['#/healthy-cluster?t=1s&tool=messages', { show: 'messages' }],
+  ['#/healthy-cluster?t=1s&tool=tracks&tracks=0.5s-0.8s', { show: 'tracks', from: 500_000, to: 800_000 }],
   ['#/hlc-split?t=1s', { show: 'clocks' }],
   ['#/hlc-split?t=1s&stage=plain', { show: 'stage' }],
   ['#/two-feeds?t=2s&stage=sorter&changefeed=cf-2', { show: 'sorter', changefeed: 'cf-2' }],
@@ -118,6 +119,16 @@ test('a run whose captions choose other pictures than its own is shared as a les
   expect(needsLesson(tab.state)).toBe(true);
 });
 
+test('the script of a built-in lesson starts at its first stop, and ends at its last', async () => {
+  const tab = await openTab('#/design/rawkv-cdc/2?stop=3');
+  expect(await lessonToScript(tab, false)).toEqual({
+    link: expect.stringMatching(/^#\/design\/rawkv-cdc\/2(\?r=[^&]*)?$/),
+    stops: 6,
+  });
+  exitLessonToFullView(tab.store);
+  expect(await lessonToScript(tab, false)).toBeNull();
+});
+
 test('the clocks of a caption still have a write that the newest trace records have lost', async () => {
   const tab = await openTab('#/healthy-cluster?t=1s');
   await tab.controller.act({ do: 'put', key: 'a', value: 'v1' });
@@ -135,7 +146,7 @@ test('the clocks of a caption still have a write that the newest trace records h
 
 test('a script can choose each picture that a run has, and is told of the others', async () => {
   const tab = await openTab('#/hlc-split?t=1s');
-  const available = ['stage', 'cluster', 'clocks', 'tracks', 'messages', 'rule', 'log', 'relay', 'alerts'];
+  const available = ['stage', 'cluster', 'clocks', 'tracks', 'messages', 'rule', 'log'];
   for (const show of PICTURE_IDS) {
     const picture = {
       show,
@@ -160,4 +171,17 @@ test('the command line names a caption whose picture does not show its target', 
   expect((await cli(['url', link])).err).toBe(
     'note: caption caption-0: its picture does not show tide:checkpoint, so nothing is highlighted\n',
   );
+});
+
+test('the talk in the examples replays as it was made, and each picture shows what its caption points at', async () => {
+  const link = readFileSync(new URL('../../examples/talk/link.txt', import.meta.url), 'utf8').trim();
+  const tab = await openTab(link);
+  await goToLessonStop(tab.controller, Infinity);
+  expect(tab.state).toMatchObject({
+    linkNote: null,
+    banner: '',
+    lesson: { index: 13 },
+    frame: { outcome: { result: expect.stringMatching(/^(ok|degraded)$/) } },
+  });
+  expect((await cli(['url', link])).err).toBe('');
 });

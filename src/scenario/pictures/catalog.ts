@@ -1,12 +1,14 @@
 import type { CaptionPicture, PictureDetail, PictureId, PicturePane } from '../../model/picture.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { isImportedScenario } from '../document/imported.ts';
+import { publishedDesignOf } from '../library/design-of.ts';
 import { canDrawSubject } from '../library/subject-of.ts';
 import { hasReadWorkloads, nonReadWorkloadsOf } from '../workloads/traits.ts';
 
 interface PictureRow {
   /** The fields that apply to the picture, besides `show`, `with` and `conceals`. */
   readonly fields: readonly (keyof CaptionPicture)[];
+  /** Those of the fields that have no default. */
   readonly required?: readonly (keyof CaptionPicture)[];
   /** What can be drawn around the picture. */
   readonly panes: readonly PicturePane[];
@@ -95,9 +97,13 @@ export const PICTURES: Readonly<Record<PictureId, PictureRow>> = {
     details: ['timestamps', 'recovery-tool'],
     fits: ({ cluster }) => cluster.changefeeds.some((each) => each.syncpointIntervalUs !== undefined),
   }),
-  relay: subjectRow({ fields: ['ribbons'], panes: AROUND_DIAGRAM }),
+  relay: subjectRow({
+    fields: ['ribbons'],
+    panes: AROUND_DIAGRAM,
+    fits: (scenario) => publishedDesignOf(scenario) === 'follower-replication',
+  }),
   reads: row({ panes: AROUND_DIAGRAM, defaultPanes: DIAGRAM_ROWS, fits: hasReadWorkloads }),
-  alerts: subjectRow({}),
+  alerts: subjectRow({ fits: hasChangefeed }),
   views: row({
     panes: ['chart'],
     details: ['nodes', 'logs'],
@@ -107,6 +113,11 @@ export const PICTURES: Readonly<Record<PictureId, PictureRow>> = {
   writes: row({ fields: ['rule'], fits: isOneRaftGroup }),
   election: row({ fields: ['rule'], panes: ['timers'], details: ['terms', 'timers'], fits: isOneRaftGroup }),
 };
+
+/** Returns a picture if the run has what it draws, and otherwise the cluster diagram. */
+export function drawablePicture(picture: CaptionPicture, scenario: ScenarioDoc): CaptionPicture {
+  return PICTURES[picture.show].fits(scenario) ? picture : { show: 'stage' };
+}
 
 /** Returns what is drawn around a picture. */
 export function panesOfPicture(picture: CaptionPicture): readonly PicturePane[] {

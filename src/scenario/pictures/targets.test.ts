@@ -10,6 +10,7 @@ import { libraryDoc, libraryList } from '../library/index.ts';
 import { SCREEN_TOUR_LESSON } from '../library/lessons/this-screen.ts';
 import { learningStepAt, scenarioOfLesson } from '../library/path-runs.ts';
 import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../library/paths.ts';
+import { storyDiagramIdOf } from '../library/subject-of.ts';
 import { decodeLink, encodeLink } from '../link/codec.ts';
 import { PICTURES, withPane } from './catalog.ts';
 import { pictureProblemOf, pictureShowing, picturesOfCaptions } from './targets.ts';
@@ -69,8 +70,12 @@ test('a pane that is added and removed again leaves the picture as it was', () =
   expect(withPane(withPane({ show: 'tide' }, 'chart', true), 'chart', false)).toEqual({ show: 'tide' });
 });
 
-test('every picture fits a built-in scenario, or is that of a pasted cluster', () => {
+test('every picture fits a built-in scenario, except a pasted cluster’s, and each scenario fits its own', () => {
   const stories = libraryList().map(({ id }) => story(id));
+  const unfit = stories.filter(
+    (each) => storyDiagramIdOf(each) !== 'tide' && !PICTURES[storyDiagramIdOf(each)].fits(each),
+  );
+  expect(unfit.map(({ id }) => id)).toEqual([]);
   expect(PICTURE_IDS.filter((id) => !stories.some(PICTURES[id].fits))).toEqual(['stores']);
 });
 

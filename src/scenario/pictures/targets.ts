@@ -3,7 +3,7 @@ import type { CaptionPicture, PictureId, PicturePane } from '../../model/picture
 import type { CaptionSpec, ScenarioDoc } from '../document/document.ts';
 import type { StageView } from '../library/staging.ts';
 import { storyDiagramIdOf } from '../library/subject-of.ts';
-import { panesOfPicture, PICTURES, withPane } from './catalog.ts';
+import { drawablePicture, panesOfPicture, PICTURES, withPane } from './catalog.ts';
 
 /** Where the things that one kind of reference names are drawn. */
 interface Place {
@@ -105,7 +105,7 @@ export function picturesOfCaptions(
   let chosen: CaptionPicture | null = null;
   return captions.map(({ picture, points }) => {
     if (picture !== undefined) {
-      chosen = PICTURES[picture.show].fits(scenario) ? picture : { show: 'stage' };
+      chosen = drawablePicture(picture, scenario);
       return chosen;
     }
     return chosen === null

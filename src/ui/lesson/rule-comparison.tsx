@@ -36,6 +36,8 @@ export function RuleComparison({ rule, run, isShown }: { rule: string; run: Scen
 
 /** The least height for the runs with and without a rule, one above the other, as on a phone. In less height they are scaled down. */
 const STACKED_HEIGHT_PX = 456;
+/** The same for the runs side by side, as in the preview above Script. */
+const SIDE_BY_SIDE_HEIGHT_PX = 220;
 
 function FittedToHeight({ children }: { children: ReactNode }) {
   const box = useRef<HTMLDivElement>(null);
@@ -43,7 +45,7 @@ function FittedToHeight({ children }: { children: ReactNode }) {
   const screen = useWindowSize();
   // `lesson.css` has the same condition: a phone that is held sideways keeps the pictures side by side.
   const isStacked = useDisplayMode().isPhone && (screen.h > 450 || screen.w <= 520);
-  const scale = isStacked && h > 0 ? Math.min(1, h / STACKED_HEIGHT_PX) : 1;
+  const scale = h > 0 ? Math.min(1, h / (isStacked ? STACKED_HEIGHT_PX : SIDE_BY_SIDE_HEIGHT_PX)) : 1;
   const size = `${100 / scale}%`;
   return (
     <div ref={box} className="relative min-h-0 flex-1">

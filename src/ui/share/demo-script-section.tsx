@@ -2,16 +2,15 @@ import { useEffect, useMemo, useRef } from 'react';
 import { VERSION } from '../../model/release.ts';
 import { saveFile } from '../base/file.ts';
 import { useUnreachedCaptions } from '../script/use-unreached-captions.ts';
-import { usePage } from '../state/context.ts';
-import { lessonIfOpen } from '../state/lesson.ts';
-import type { Page } from '../state/page.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { isUserActingInLesson, lessonIfOpen } from '../state/lesson.ts';
 import type { ShownRun } from '../state/shown.ts';
 import { useSpareEngine } from '../state/use-spare-engine.ts';
 import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { planDemo } from './demo-plan.ts';
 import { SCRIPT_FILE, writeDemoScript, writeLessonScript } from './demo-script.ts';
-import { addressAsLesson } from './lesson-address.ts';
+import { lessonToScript } from './lesson-address.ts';
 import { ShareSection } from './share-section.tsx';
 
 const SHELL_COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
@@ -21,14 +20,15 @@ const SOURCE_BOX_CLASS = 'num w-full resize-none rounded-md border border-line b
 export function DemoScriptSection({ run, isLesson }: { run: ShownRun; isLesson: boolean }) {
   const page = usePage();
   const { controller, store } = page;
+  const isInLesson = useUi((state) => lessonIfOpen(state) !== null && !isUserActingInLesson(state));
   const wanted = useMemo(() => ({ run, isLesson }), [run, isLesson]);
   const script =
     useSpareEngine(wanted, async (engine) => {
-      const state = store.getState();
-      const link = isLesson || lessonIfOpen(state)?.isFromCaptions === true ? await lessonLinkOf(page) : null;
-      return link === null
-        ? writeDemoScript(await planDemo(engine, run, state.theme))
-        : writeLessonScript(link, state.theme === 'light' ? {} : { theme: state.theme });
+      const { theme } = store.getState();
+      const lesson = await lessonToScript(page, isLesson);
+      return lesson === null
+        ? writeDemoScript(await planDemo(engine, run, theme))
+        : writeLessonScript(lesson, theme === 'light' ? {} : { theme });
     }) ?? '';
   const buttons = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -39,7 +39,7 @@ export function DemoScriptSection({ run, isLesson }: { run: ShownRun; isLesson: 
   const words = say.sharing;
   const copy = () => controller.copy(script, words.scriptCopied(SCRIPT_FILE));
   return (
-    <ShareSection title={words.demo} words={isLesson ? words.lessonDemoWords : words.demoWords}>
+    <ShareSection title={words.demo} words={isLesson || isInLesson ? words.lessonDemoWords : words.demoWords}>
       <textarea
         readOnly
         wrap="off"
@@ -66,10 +66,4 @@ export function DemoScriptSection({ run, isLesson }: { run: ShownRun; isLesson: 
       <p className="mt-1 text-2xs text-ink-2">{words.demoNeeds}</p>
     </ShareSection>
   );
-}
-
-/** Returns the link of the run as a lesson, from `#` on; null if the run is too large for a link. */
-async function lessonLinkOf(page: Page): Promise<string | null> {
-  const link = await page.linkTo(await addressAsLesson(page));
-  return link.ok ? link.value.slice(link.value.indexOf('#')) : null;
 }

@@ -81,8 +81,17 @@ export function writeDemoScript(plan: DemoPlan): string {
   ].join('\n');
 }
 
+export interface ScriptedLesson {
+  /** The lesson's link, from `#` on. */
+  readonly link: string;
+  /** The number of stops of a built-in lesson, after which another lesson may follow; null for a lesson of a run's captions. */
+  readonly stops: number | null;
+}
+
 /** Writes a script that records a lesson's link from its first caption to its last. */
-export function writeLessonScript(link: string, options: JsonObject): string {
+export function writeLessonScript({ link, stops }: ScriptedLesson, options: JsonObject): string {
+  const loop =
+    stops === null ? 'while (!(await demo.isAtLastStop()))' : `for (let stop = 1; stop < ${stops}; stop++)`;
   return [
     "import { runDemo } from 'raftide/playwright';",
     '',
@@ -91,7 +100,7 @@ export function writeLessonScript(link: string, options: JsonObject): string {
     `await runDemo(lesson, ${jsLiteral(options)}, async (demo) => {`,
     `  await demo.record('demo-${checksum(JSON.stringify([link, options]))}.mp4');`,
     "  await demo.hold('6s');",
-    '  while (!(await demo.isAtLastStop())) await demo.next();',
+    `  ${loop} await demo.next();`,
     '});',
     '',
   ].join('\n');

@@ -10,11 +10,12 @@ import {
   fittingCaptionsOf,
   moveCaptionsBeforeUserActions,
 } from '../script/authoring.ts';
-import { createAuthoredLesson, lessonIfOpen, type Lesson } from '../state/lesson.ts';
+import { createAuthoredLesson, isUserActingInLesson, lessonIfOpen, type Lesson } from '../state/lesson.ts';
 import type { UiState } from '../state/store.ts';
 import type { Page } from '../state/page.ts';
-import { displayChoicesForLink } from '../state/viewpoint.ts';
+import { displayChoicesForLink, lessonAddress } from '../state/viewpoint.ts';
 import { diagramSubjectFor, hasOwnPicture } from '../subjects/for-story.ts';
+import type { ScriptedLesson } from './demo-script.ts';
 import { captionTimesOf, loadOrThrow } from '../script/caption-times.ts';
 
 /** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
@@ -41,6 +42,27 @@ export async function lessonOfOpenRun(page: Pick<Page, 'store' | 'startSpareEngi
   return {
     ...createAuthoredLesson(document, displayChoicesForLink(state)),
     stops: moveCaptionsBeforeUserActions(beats, present),
+  };
+}
+
+/**
+ * Returns the lesson that a Playwright script steps through: the open one from its start or, with `isAsLesson`, the run's captions. Null if
+ * there is none, or it does not fit into a link.
+ */
+export async function lessonToScript(
+  page: Pick<Page, 'store' | 'engine' | 'startSpareEngine' | 'linkTo'>,
+  isAsLesson: boolean,
+): Promise<ScriptedLesson | null> {
+  const state = page.store.getState();
+  const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
+  if (lesson === null && !isAsLesson) return null;
+  const builtIn =
+    lesson === null ? null : lessonAddress({ ...state, lesson: { ...lesson, index: 0, isAsking: false } });
+  const link = await page.linkTo(builtIn ?? (await addressAsLesson(page)));
+  if (!link.ok) return null;
+  return {
+    link: link.value.slice(link.value.indexOf('#')),
+    stops: builtIn && (lesson?.stops.length ?? null),
   };
 }
 

@@ -12,8 +12,8 @@ const DEFAULT_HEIGHT_PX = 268;
 const WHAT_IF_HEIGHT_PX = 380;
 /** A window lower than this has no room for the whole cluster diagram and a usable bottom panel, so the panel gets half the window. */
 const LOW_WINDOW_PX = 740;
-/** The bottom panel's default height for a waterfall chart in a low window. It is read together with the cluster diagram and the chart. */
-const LOW_WATERFALL_PX = 226;
+/** The bottom panel's default height in a low window if it is read together with what is above it: a waterfall chart, or Script under a preview. */
+const LOW_SHARED_PX = 226;
 /** Half of a low window leaves room for three stores. A larger cluster gets this much more. */
 const MORE_STORES_PX = 60;
 /** The height that the Timeline would like, the least with which it is useful, and what it leaves for the cluster diagram. */
@@ -26,17 +26,19 @@ const MIN_HEIGHT_PX = 170;
 const RESERVED_HEIGHT_PX = { wide: 216, phone: 400 };
 const STORAGE_KEY = 'raftide.dock';
 
-type DockContent = 'what-if' | 'timeline' | 'waterfall' | 'of-many-stores' | 'other';
+type DockContent = 'what-if' | 'timeline' | 'waterfall' | 'preview' | 'of-many-stores' | 'other';
 
 /** Returns what the open tool panel (dock) shows, as far as its default height depends on that. */
 export function dockContentOf({
   tool,
   selection,
   scenario,
-}: Pick<UiState, 'tool' | 'selection' | 'scenario'>): DockContent {
+  chosenPicture,
+}: Pick<UiState, 'tool' | 'selection' | 'scenario' | 'chosenPicture'>): DockContent {
   if (isWhatIf(tool)) return 'what-if';
   if (tool !== null && tabOf(tool) === 'tracks') return 'timeline';
   if (tool === 'inspector' && hasWaterfallChart(selection)) return 'waterfall';
+  if (tool === 'script' && chosenPicture !== null) return 'preview';
   return (scenario?.cluster.stores.length ?? 0) > 3 ? 'of-many-stores' : 'other';
 }
 
@@ -50,7 +52,7 @@ export function dockHeights(wished: number | null, { w, h }: Size, content: Dock
   const tallPx =
     content === 'what-if' ? WHAT_IF_HEIGHT_PX : Math.min(Math.max(DEFAULT_HEIGHT_PX, 0.26 * h), 0.3 * h);
   const halfPx = h / 2 + DOCK_TAB_BAR_PX - (content === 'of-many-stores' ? MORE_STORES_PX : 0);
-  const lowPx = content === 'waterfall' ? LOW_WATERFALL_PX : halfPx;
+  const lowPx = content === 'waterfall' || content === 'preview' ? LOW_SHARED_PX : halfPx;
   const usualPx = h < LOW_WINDOW_PX ? lowPx : tallPx;
   const timelinePx = Math.min(TIMELINE_PX.wanted, h - TIMELINE_PX.leftAbove);
   const widePx = content === 'timeline' ? Math.max(usualPx, timelinePx) : usualPx;

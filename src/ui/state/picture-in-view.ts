@@ -1,7 +1,7 @@
 import type { CaptionPicture } from '../../model/picture.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { PICTURES } from '../../scenario/pictures/catalog.ts';
+import { drawablePicture, PICTURES } from '../../scenario/pictures/catalog.ts';
 import { computeRangeOfPicture } from './compute-picture.ts';
 import type { Controller } from './controller.ts';
 import { pictureOnScreen } from './picture-on-screen.ts';
@@ -13,14 +13,15 @@ import { showTool } from './tools.ts';
 /** Returns the picture that the open tool shows; null if a caption cannot show that tool. */
 export function pictureOfTool(state: UiState): CaptionPicture | null {
   const { tool, scenario } = state;
+  if (tool === 'tracks') return timelinePictureOf(state);
   return tool === 'messages' && scenario !== null && PICTURES.messages.fits(scenario)
     ? { show: 'messages' }
     : null;
 }
 
 /** Returns the Timeline as a picture, over the range to which it is zoomed, or else over the run so far. */
-export function timelinePictureOf({ zoom, shownNewest, changefeed }: UiState): CaptionPicture {
-  const { from, to } = zoom ?? { from: 0, to: Math.max(US_PER_S, shownNewest) };
+export function timelinePictureOf({ tracksZoom, zoom, shownNewest, changefeed }: UiState): CaptionPicture {
+  const { from, to } = tracksZoom ?? zoom ?? { from: 0, to: Math.max(US_PER_S, shownNewest) };
   return {
     show: 'tracks',
     from: Math.floor(from),
@@ -50,7 +51,9 @@ export function pictureInView(state: UiState): CaptionPicture {
 }
 
 /** Draws a picture in place of the page's own; null returns to the page's own. */
-export function choosePicture(controller: Controller, chosenPicture: CaptionPicture | null): void {
+export function choosePicture(controller: Controller, picture: CaptionPicture | null): void {
+  const run = controller.store.getState().history?.present.document;
+  const chosenPicture = picture === null || run === undefined ? null : drawablePicture(picture, run);
   controller.store.setState({ chosenPicture });
   controller.refresh();
   const isWanted = () => controller.store.getState().chosenPicture === chosenPicture;

@@ -18,8 +18,9 @@ test('the dock is 268 px high in a window of 900, and never covers the sentence 
 });
 
 test('in a low window, a waterfall chart leaves more room for the cluster diagram than the other tools', () => {
-  const heightOf = (state: Omit<Parameters<typeof dockContentOf>[0], 'scenario'>) =>
-    dockHeights(null, { w: 1366, h: 650 }, dockContentOf({ ...state, scenario: null })).px;
+  const heightOf = (state: Omit<Parameters<typeof dockContentOf>[0], 'scenario' | 'chosenPicture'>) =>
+    dockHeights(null, { w: 1366, h: 650 }, dockContentOf({ ...state, scenario: null, chosenPicture: null }))
+      .px;
   expect(heightOf({ tool: 'inspector', selection: 'write:120@3891000' })).toBe(226);
   expect(heightOf({ tool: 'messages', selection: 'write:120@3891000' })).toBe(369);
 });

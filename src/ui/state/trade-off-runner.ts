@@ -64,6 +64,7 @@ export class TradeOffRunner {
     const { store } = this.services;
     store.setState({
       tradeOff: { runner: this, plan: null, answers: [], chosen: null, sentence: say.tradeOff.choose },
+      chosenPicture: null,
     });
     const unsubscribe = store.subscribe((state, before) => {
       if (this.state === null) {

@@ -1,4 +1,4 @@
-import { useMemo, useRef } from 'react';
+import { useRef } from 'react';
 import type { MessageFlow } from '../../../model/flow.ts';
 import type { MessageFamily } from '../../../model/frame.ts';
 import { rect } from '../../base/geometry.ts';
@@ -6,12 +6,11 @@ import { refTo } from '../../base/refs.ts';
 import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
 import { LaneDiagram } from '../../lanes/lane-diagram.tsx';
 import { rectStyle } from '../../stage/stage-button.tsx';
-import { useUi } from '../../state/context.ts';
+import { useUi, useUiFields } from '../../state/context.ts';
 import { coloursFor, useSize } from '../../widgets/canvas-layer.tsx';
 import { messageFamilyColour } from '../families.tsx';
 import { messageStrings } from '../labels.ts';
-import type { DescribedAction } from './action.ts';
-import { buildFlowDiagram } from './columns.ts';
+import { buildFlowDiagram, type FlowDiagram } from './columns.ts';
 import './flow.css';
 import { layoutFlow, type FlowDiagramLayout } from './layout.ts';
 import { LABEL_FONT } from './place.ts';
@@ -21,36 +20,35 @@ import { ROW_GAP_PX, wrapFlow } from './wrap.ts';
 /** The largest distance between lanes before scaling. It is larger than in the tool, so that the picture fills a screen's height. */
 const LANE_PITCH_MAX_PX = 76;
 
-/** The messages of the last action as a caption's picture: enlarged, without controls, and complete even if some follow the playhead. */
+/**
+ * The messages of the last action as a caption's picture: enlarged, and without controls. It ends at the playhead, because how far the
+ * engine has looked ahead depends on where the reader has been.
+ */
 export function FlowPicture() {
   const state = useFlow();
+  const { shownAt, playing } = useUiFields('shownAt', 'playing');
+  const { noAction, none, notYet } = messageStrings().flow;
+  const whole = state.is === 'drawn' ? buildFlowDiagram(state.action, state.flow) : null;
+  const diagram = whole && { ...whole, columns: whole.columns.filter(({ at }) => at <= shownAt) };
+  const hasArrows = diagram?.columns.some(({ is }) => is === 'arrows') === true;
+  const note = { none: noAction, 'too-little': none, drawn: notYet, pending: '' }[state.is];
   return (
     <>
       {state.isBehind && <span hidden data-screen-loading="" />}
-      {state.is === 'drawn' && <Diagram action={state.action} flow={state.flow} />}
-      {state.is === 'none' && <p className="picture-note">{messageStrings().flow.noAction}</p>}
-      {state.is === 'too-little' && <p className="picture-note">{messageStrings().flow.none}</p>}
+      {state.is === 'drawn' && hasArrows && <Diagram diagram={diagram} lanes={state.flow.lanes} />}
+      {!hasArrows && !playing && <p className="picture-note">{note}</p>}
     </>
   );
 }
 
-function Diagram({ action, flow }: { action: DescribedAction; flow: MessageFlow }) {
+function Diagram({ diagram, lanes }: { diagram: FlowDiagram; lanes: MessageFlow['lanes'] }) {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
   const theme = useUi((state) => state.theme);
-  const { scale, layouts } = useMemo(() => {
-    const wrapped = wrapFlow(buildFlowDiagram(action, flow), size);
-    const { length } = wrapped.rows;
-    const room = {
-      w: size.w / wrapped.scale,
-      h: (size.h / wrapped.scale + ROW_GAP_PX) / length - ROW_GAP_PX,
-    };
-    const colourOf = (family: MessageFamily) => messageFamilyColour(family, coloursFor(theme));
-    return {
-      scale: wrapped.scale,
-      layouts: wrapped.rows.map((row) => layoutFlow(row, room, colourOf, LANE_PITCH_MAX_PX)),
-    };
-  }, [action, flow, size, theme]);
+  const { rows, scale } = wrapFlow(diagram, size);
+  const room = { w: size.w / scale, h: (size.h / scale + ROW_GAP_PX) / rows.length - ROW_GAP_PX };
+  const colourOf = (family: MessageFamily) => messageFamilyColour(family, coloursFor(theme));
+  const layouts = rows.map((row) => layoutFlow(row, room, colourOf, LANE_PITCH_MAX_PX));
   return (
     <section
       ref={pane}
@@ -62,7 +60,7 @@ function Diagram({ action, flow }: { action: DescribedAction; flow: MessageFlow 
       }
     >
       {layouts.map((layout, row) => (
-        <Row key={row} layout={layout} scale={scale} lanes={flow.lanes} />
+        <Row key={row} layout={layout} scale={scale} lanes={lanes} />
       ))}
     </section>
   );

@@ -169,6 +169,7 @@ export const messagesEn = {
     label: 'Sequence diagram',
     shows: 'Which messages are shown',
     count: (drawn: number, sent: string) => `${drawn} of ${sent} messages`,
+    notYet: 'The last action has not sent any messages by this time.',
     noAction: 'No action has been taken yet, so there are no messages to show.',
     none: 'This action has no sequence diagram.',
     copy: 'Copy as Mermaid',

@@ -154,6 +154,7 @@ export const messagesZh: MessageStrings = {
   },
   flow: {
     label: '时序图',
+    notYet: '到此刻为止，上一个操作还没有发出任何消息。',
     noAction: '还没有执行任何操作，因此没有可显示的消息。',
     shows: '显示哪些消息',
     count: (drawn, sent) => `${sent} 条消息中的 ${drawn} 条`,
