@@ -2,7 +2,7 @@ import type { CaptionPicture, PictureDetail, PictureId, PicturePane } from '../.
 import type { ScenarioDoc } from '../document/document.ts';
 import { isImportedScenario } from '../document/imported.ts';
 import { publishedDesignOf } from '../library/design-of.ts';
-import { canDrawSubject } from '../library/subject-of.ts';
+import { canDrawSubject, declaredDiagramIdOf } from '../library/subject-of.ts';
 import { hasReadWorkloads, nonReadWorkloadsOf } from '../workloads/traits.ts';
 
 interface PictureRow {
@@ -91,7 +91,10 @@ export const PICTURES: Readonly<Record<PictureId, PictureRow>> = {
     fields: ['changefeed'],
     fits: (scenario) => scenario.cluster.tables !== undefined && hasChangefeed(scenario),
   }),
-  copies: subjectRow({ fits: (scenario) => canDrawSubject('copies', scenario) }),
+  copies: subjectRow({
+    // A restore makes a copy before any changefeed exists.
+    fits: (scenario) => canDrawSubject('copies', scenario) || declaredDiagramIdOf(scenario) === 'copies',
+  }),
   accounts: subjectRow({ details: ['upstream'], fits: (scenario) => canDrawSubject('accounts', scenario) }),
   histories: subjectRow({
     details: ['timestamps', 'recovery-tool'],

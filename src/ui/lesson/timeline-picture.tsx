@@ -3,6 +3,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { CaptionPicture } from '../../model/picture.ts';
 import { clamp } from '../base/geometry.ts';
 import { trackOfRef } from '../base/refs.ts';
+import { useUi } from '../state/context.ts';
 import { TracksPicture } from '../tracks/tracks-picture.tsx';
 import { useSize } from '../widgets/canvas-layer.tsx';
 
@@ -23,10 +24,13 @@ export function TimelinePicture({
   const box = useRef<HTMLDivElement>(null);
   const { w, h } = useSize(box);
   const { from = 0, to = 0, changefeed, tracks } = picture;
+  // The picture starts afresh once its range is computed, so that a recording waits for the complete tracks.
+  const isComputed = useUi(({ newest, untilUs }) => newest >= Math.min(to, untilUs));
   const neededH = tracks === undefined ? LAID_OUT_PX.h : NEEDED_PX.frame + NEEDED_PX.track * tracks.length;
   return (
     <div ref={box} className="timeline-picture">
       <TracksPicture
+        key={String(isComputed)}
         range={{ from, to }}
         changefeed={changefeed}
         only={tracks}

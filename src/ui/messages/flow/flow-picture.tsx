@@ -28,8 +28,7 @@ export function FlowPicture() {
   const state = useFlow();
   const { shownAt, playing } = useUiFields('shownAt', 'playing');
   const { noAction, none, notYet } = messageStrings().flow;
-  const whole = state.is === 'drawn' ? buildFlowDiagram(state.action, state.flow) : null;
-  const diagram = whole && { ...whole, columns: whole.columns.filter(({ at }) => at <= shownAt) };
+  const diagram = state.is === 'drawn' ? cutAt(buildFlowDiagram(state.action, state.flow), shownAt) : null;
   const hasArrows = diagram?.columns.some(({ is }) => is === 'arrows') === true;
   const note = { none: noAction, 'too-little': none, drawn: notYet, pending: '' }[state.is];
   return (
@@ -39,6 +38,16 @@ export function FlowPicture() {
       {!hasArrows && !playing && <p className="picture-note">{note}</p>}
     </>
   );
+}
+
+/** Leaves out what comes after `time`, and numbers the remaining steps without gaps. */
+function cutAt(diagram: FlowDiagram, time: number): FlowDiagram {
+  const kept = diagram.columns.filter(({ at }) => at <= time);
+  const numbers = kept.flatMap((column) => (column.is === 'step' ? [column.number] : []));
+  const columns = kept.map((column) =>
+    column.is === 'step' ? { ...column, number: numbers.filter((n) => n <= column.number).length } : column,
+  );
+  return { ...diagram, columns };
 }
 
 function Diagram({ diagram, lanes }: { diagram: FlowDiagram; lanes: MessageFlow['lanes'] }) {
