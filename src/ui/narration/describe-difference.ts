@@ -1,7 +1,10 @@
+import type { Effect } from '../../model/outcome.ts';
 import { isConclusiveAfterOnePair, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import { describeReadDifference } from '../../model/describe-outcome.ts';
-import type { ComparedEffect } from '../state/comparison.ts';
 import { say, tell } from '../strings/index.ts';
+
+/** A difference between two runs. With `isMedian`, its latencies are the medians that the comparison's table shows. */
+export type ComparedEffect = Effect & { readonly isMedian?: true };
 
 /**
  * A sentence lists at most this many changes for the worse, and as many for the better. Effects are sorted most serious first, and a run

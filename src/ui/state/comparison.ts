@@ -7,6 +7,7 @@ import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { interactiveEndTime, settleTimeUs } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ComparedEffect } from '../narration/describe-difference.ts';
 import { significantRunDifferences } from './run-differences.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { advanceTo } from './spare-runs.ts';
@@ -18,9 +19,6 @@ export interface ComparedRunResult {
   readonly report: Report;
   readonly measureRange: SpareEngine['measureRange'];
 }
-
-/** A difference between two runs. With `isMedian`, its latencies are the medians that the comparison's table shows. */
-export type ComparedEffect = Effect & { readonly isMedian?: true };
 
 export interface RunComparison {
   readonly a: ComparedRunResult;
