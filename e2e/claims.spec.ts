@@ -1,6 +1,8 @@
 import { PUBLISHED_DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { claimsHref } from '../src/scenario/library/paths.ts';
 import { CLAIM_LINKS, claimLinksOf } from '../src/scenario/claims/links.ts';
+import { claimRowOf } from '../src/scenario/claims/verdicts.ts';
+import { claimsEn } from '../src/ui/strings/en/claims.ts';
 import { expect, freshTest } from './helpers.ts';
 import { expectStop } from './lessons.ts';
 
@@ -30,6 +32,26 @@ freshTest(
     await expect(page.getByText(/\(RTO\)/).filter({ visible: true })).toContainText('2.3');
   },
 );
+
+/** Returns each number in a text, with its unit if it has one. `1,000` equals `1000`, and `2.0 s` equals `2 s`. */
+function numbersIn(text: string): string[] {
+  return [...text.matchAll(/(\d[\d,]*(?:\.\d+)?)(?:[ \u00A0]?(%|(?:m?s|kB)\b))?/g)].map(
+    ([, digits = '', unit = '']) => `${Number(digits.replaceAll(',', ''))}${unit}`,
+  );
+}
+
+for (const [id, link] of PUBLISHED_DESIGN_IDS.flatMap(claimLinksOf))
+  freshTest(`the link of the claim ${id} shows every number that precedes it`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.goto(`./${link}`);
+    const claimed = numbersIn(claimRowOf(id, claimsEn.claims).figure.replaceAll('p99', ''));
+    expect(claimed).not.toEqual([]);
+    const missing = async () => {
+      const shown = numbersIn(await page.locator('body').innerText());
+      return claimed.filter((number) => !shown.includes(number));
+    };
+    await expect.poll(missing, { timeout: 45_000 }).toEqual([]);
+  });
 
 for (const design of PUBLISHED_DESIGN_IDS)
   freshTest(`in a narrow embed, each claim of ${design} opens its run @full`, async ({ context }) => {

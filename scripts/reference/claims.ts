@@ -18,10 +18,12 @@ export const DESIGN_PAGES: Readonly<Record<PublishedDesignId, string>> = {
 /** Returns a design's page of the manual, with its table of claims regenerated. */
 export function designPage(design: PublishedDesignId): string {
   const rows = claimLinksOf(design).map(([id, link]) => {
-    const { claim, figure, verdict, simplified } = claimRowOf(id, claimsEn.claims);
+    const { claim, figure, more = [], verdict, simplified } = claimRowOf(id, claimsEn.claims);
     return [
       claim,
-      typeof figure === 'string' ? figure : figure.map((cells) => cells.join(', ')).join('<br>'),
+      typeof more === 'string'
+        ? `${figure} ${more}`
+        : [figure, ...more.map((cells) => cells.join(', '))].join('<br>'),
       `[${claimsEn.verdicts[verdict]}](${DEFAULT_BASE_URL}${link})`,
       simplified,
     ];

@@ -1,9 +1,13 @@
 import { assert, must } from '../../src/base/assert.ts';
 import type { Result } from '../../src/base/result.ts';
-import { CLIENT_THREADS, sampleOverhead } from '../../src/cli/bench/overhead-runs.ts';
+import { sampleOverhead } from '../../src/cli/bench/overhead-runs.ts';
 import { EngineCore } from '../../src/engine/core.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import { orThrow } from '../../src/model/arguments.ts';
+import { physicalMs } from '../../src/model/ts.ts';
+import { planVary } from '../../src/scenario/trade-off/plan.ts';
+import { parseVary } from '../../src/scenario/trade-off/request.ts';
 import { US_PER_MS, US_PER_S, type SimTime } from '../../src/model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import { withOtherReplicationMode, withoutCdc } from '../../src/scenario/document/baselines.ts';
@@ -22,15 +26,16 @@ import { readRecording } from './recording.ts';
 export interface LinkedMoment {
   readonly scenario: ScenarioDoc;
   readonly at: SimTime;
+  readonly link: string;
 }
 
 export async function linkedMomentOf(link: string): Promise<LinkedMoment> {
   const { address } = valueOf(await readAddress(link));
   const scenario = must(scenarioOfAddress(address), `the run of ${link}`);
   const { at = null, stop = 0 } = 'viewpoint' in address ? address.viewpoint : {};
-  if (address.kind !== 'path') return { scenario, at: at ?? scenario.untilUs };
+  if (address.kind !== 'path') return { link, scenario, at: at ?? scenario.untilUs };
   const { on } = must(learningStepAt(address)?.stops[stop - 1], `the stop of ${link}`);
-  return { scenario, at: 'at' in on ? on.at : scenario.untilUs };
+  return { link, scenario, at: 'at' in on ? on.at : scenario.untilUs };
 }
 
 function valueOf<T>(result: Result<T>): T {
@@ -58,6 +63,8 @@ function play(scenario: ScenarioDoc, until: SimTime = scenario.untilUs) {
     engine,
     records,
     summary,
+    range: (fromS: number, toS: number) =>
+      engine.measureRange({ from: Math.round(fromS * US_PER_S), to: Math.round(toS * US_PER_S) }),
     frame: engine.frame(),
     report: engine.report(),
     figures: summary().figures,
@@ -78,20 +85,18 @@ function keysOf(scenarios: readonly ScenarioDoc[]) {
 /** The most threads that a workload can have. They saturate a store. */
 const SATURATING_THREADS = 1_000;
 
-/** Returns by how many percent CDC changes a figure of `bench overhead`, under its default load and under a saturating one. */
-function overheadOf(figure: 'opsPerS' | 'p99Ms') {
-  const percentWith = (threads: number, windowUs: number) => {
-    const [own = null, off = null] = (['batch-tso', 'off'] as const).map(
-      (build) => valueOf(sampleOverhead({ build, threads }, 1, windowUs, { createEngine }))[figure],
-    );
-    return percentMore(own, off);
-  };
-  return {
-    threads: CLIENT_THREADS,
-    percent: percentWith(CLIENT_THREADS, 500 * US_PER_MS),
-    manyThreads: SATURATING_THREADS,
-    manyPercent: percentWith(SATURATING_THREADS, 50 * US_PER_MS),
-  };
+/** The point of the throughput claim's plot that its link selects. */
+const PLOTTED_THREADS = 32;
+
+/** Returns by how many percent CDC changes a figure of `bench overhead` under a saturating load. */
+function saturatedOverheadOf(figure: 'opsPerS' | 'p99Ms') {
+  const [own = null, off = null] = (['batch-tso', 'off'] as const).map(
+    (build) =>
+      valueOf(sampleOverhead({ build, threads: SATURATING_THREADS }, 1, 50 * US_PER_MS, { createEngine }))[
+        figure
+      ],
+  );
+  return { manyThreads: SATURATING_THREADS, manyPercent: percentMore(own, off) };
 }
 
 const QUERY_POLICIES = ['involved-min', 'global-min', 'created-min', 'latest', 'monotone', 'pinned'];
@@ -125,6 +130,21 @@ function downstreamSumOf(scenario: ScenarioDoc, until: SimTime): number {
   return accountsPictureAt(play(scenario, until).records, until, true).sum;
 }
 
+function viewOf({ frame }: ReturnType<typeof play>, cluster: number, name: string) {
+  return must(
+    frame.streams[cluster]?.views.find((view) => view.name === name),
+    name,
+  );
+}
+
+const ageOf = ({ ageUs }: ReturnType<typeof viewOf>) => seconds(must(ageUs, 'an age') / US_PER_MS);
+
+/** Returns the runs of a link's trade-off plot. */
+export function plottedRunsOf({ link, scenario }: LinkedMoment) {
+  const flags = must(new URLSearchParams(link.split('?')[1]).get('vary'), 'a trade-off');
+  return orThrow(planVary(scenario, [], orThrow(parseVary(flags)))).points;
+}
+
 const lessonRun = (design: 'ticdc', step: number) => must(scenarioOfLesson({ design, step }), 'a lesson');
 
 /** The function that measures each claim's figures. `measured.json` records the results. */
@@ -137,31 +157,49 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
       pairs.filter((pair) => play(pair[side]).engine.violations.length > 0).length;
     return { runs: pairs.length, failing: failing('safe'), failingWithout: failing('broken') };
   },
-  secondValue() {
+  secondValue({ scenario }) {
     const cases = PUBLISHED_DESIGNS['rawkv-cdc'].stories.filter((id) => id.startsWith('rawkv-case-'));
-    return { runs: cases.length, ...keysOf(cases.map((id) => storyOf(id))) };
+    return { runs: cases.length, ...keysOf(cases.map((id) => storyOf(id))), linked: keysOf([scenario]) };
   },
   backup: ({ scenario }) => keysOf([scenario]),
-  rawLag: ({ scenario }) => ({
-    lagS: seconds(play(scenario).figures.medianLagMs),
+  rawLag: ({ scenario, at }) => ({
+    cdcP99Ms: rounded(play(scenario, at).range(2, 9).cdcP99Ms, 0),
+    worstLagS: seconds(play(scenario, at).range(2, 9).worstLagMs),
     productionS: seconds(
       play({ ...withTimers(scenario, 'real'), untilUs: 30 * US_PER_S }).figures.medianLagMs,
     ),
   }),
-  latency: ({ scenario }) => ({
-    medianMs: rounded(play(scenario).figures.writeP50Ms, 1),
-    medianWithoutMs: rounded(play(withoutCdc(scenario), 9 * US_PER_S).figures.writeP50Ms, 1),
-    ...overheadOf('p99Ms'),
-  }),
-  throughput: () => overheadOf('opsPerS'),
+  latency({ scenario, at }) {
+    const [p99Ms = 0, p99WithoutMs = 0] = [scenario, withoutCdc(scenario)].map((each) =>
+      must(play(each, at).figures.writeP99Ms, 'a p99'),
+    );
+    return {
+      p99Ms: rounded(p99Ms, 1),
+      p99WithoutMs: rounded(p99WithoutMs, 1),
+      percent: percentMore(p99Ms, p99WithoutMs),
+      ...saturatedOverheadOf('p99Ms'),
+    };
+  },
+  throughput(moment) {
+    const [opsPerS = 0, opsPerSWithout = 0] = plottedRunsOf(moment)
+      .filter(({ run }) => run.workload[0]?.threads === PLOTTED_THREADS)
+      .map(({ run }) => rounded(play(run, 3 * US_PER_S).figures.opsPerS, 0));
+    return {
+      threads: PLOTTED_THREADS,
+      opsPerS,
+      opsPerSWithout,
+      percent: percentMore(opsPerS, opsPerSWithout),
+      ...saturatedOverheadOf('opsPerS'),
+    };
+  },
 
   watermark({ scenario, at }) {
-    const run = play(scenario, at);
+    const run = play(lessonRun('ticdc', 2), at);
     return {
       rows: run.all('sink.wrote').length,
       disordered: run.violations('sink-order'),
       sum: sqlBalancesOf(run).sum,
-      sumWithout: sqlBalancesOf(play(lessonRun('ticdc', 3), at)).sum,
+      sumWithout: sqlBalancesOf(play(scenario, at)).sum,
     };
   },
   commitOrder({ scenario, at }) {
@@ -173,10 +211,17 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
     return { repeated: reader?.repeated, rows: difference?.keys, equal: difference?.equal };
   },
   sinks({ scenario }) {
-    const { targets } = play(scenario).frame;
+    const {
+      frame: { targets },
+      all,
+    } = play(scenario);
     const isEqual = ({ difference }: (typeof targets)[number]) =>
       difference && difference.equal === difference.keys;
-    return { targets: targets.length, equal: targets.filter(isEqual).length };
+    return {
+      targets: targets.length,
+      rowsEach: all('sink.wrote').length / targets.length,
+      equal: targets.filter(isEqual).length,
+    };
   },
   moves({ scenario, at }) {
     const run = play(scenario, at);
@@ -201,7 +246,13 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
 
   tsoMap({ scenario }) {
     const run = play({ ...scenario, commands: [] });
-    return { syncpoints: run.all('syncpoint.written').length, unequal: run.violations('point-in-time') };
+    const first = must(run.all('syncpoint.written')[0], 'a syncpoint');
+    return {
+      primaryMs: physicalMs(first.primaryTs),
+      secondaryMs: physicalMs(first.secondaryTs),
+      syncpoints: run.all('syncpoint.written').length,
+      unequal: run.violations('point-in-time'),
+    };
   },
   rollBack({ scenario }) {
     const { at } = must(
@@ -231,7 +282,7 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
       phases.find(({ name }) => name === 'wait'),
       'the wait for the operator',
     ).ms;
-    return { rtoS: seconds(rtoMs), undoS: seconds(must(rtoMs, 'an RTO') - waitMs) };
+    return { rtoS: seconds(rtoMs), waitS: seconds(waitMs) };
   },
 
   slowView({ scenario }) {
@@ -242,29 +293,29 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
     const [stream, unary] = play(scenario, at).summary().streams;
     return { streamS: seconds(stream?.figures.othersAgeMs), unaryS: seconds(unary?.figures.othersAgeMs) };
   },
-  viewLog({ scenario }) {
-    const { views, figures } = must(play(scenario).summary().streams[0], 'a cluster');
-    const ageOf = (view: string) =>
-      seconds(
-        must(
-          views.find(({ name }) => name === view),
-          view,
-        ).worstUs / US_PER_MS,
-      );
+  viewLog({ scenario, at }) {
+    const run = play(scenario, at);
+    const upstream = viewOf(run, 0, 'accounts');
     return {
-      upstreamS: ageOf('accounts'),
-      slowS: ageOf('levels'),
-      logKb: rounded(must(figures.logKeptBytes, 'a log') / 1_000, 1),
+      upstreamS: ageOf(upstream),
+      slowS: ageOf(viewOf(run, 0, 'levels')),
+      logKb: rounded(upstream.logBytes / 1_000, 1),
     };
   },
-  policies: ({ scenario }) => ({ each: QUERY_POLICIES.map((policy) => policyFigures(scenario, policy)) }),
+  policies({ scenario }) {
+    const each = QUERY_POLICIES.map((policy) => policyFigures(scenario, policy));
+    return { each, mixedSum: each.find(({ policy }) => policy === 'latest')?.sum };
+  },
   unconnected({ scenario, at }) {
     const { views, restarted } = must(play(scenario, at).summary().streams[0], 'a cluster');
     return { views: views.length, restarted: restarted.length };
   },
   connected({ scenario, at }) {
-    const [global, partial] = play(scenario, at).summary().streams;
+    const run = play(scenario, at);
+    const [global, partial] = run.summary().streams;
     return {
+      globalS: ageOf(viewOf(run, 0, 'accounts')),
+      upstreamS: ageOf(viewOf(run, 1, 'accounts')),
       views: partial?.views.length,
       restarted: partial?.restarted.length,
       restartedGlobally: global?.restarted.length,
@@ -277,18 +328,23 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
     );
     return { savedPercent: Math.round(-percentMore(own ?? null, other ?? null)) };
   },
-  ownLog({ scenario }) {
-    const [own, other] = [scenario, withOtherReplicationMode(scenario)].map((each) => play(each).figures);
+  ownLog({ scenario, at }) {
+    const [own, other] = [scenario, withOtherReplicationMode(scenario)].map((each) => play(each, at).figures);
     return {
-      writeMs: rounded(own?.writeP50Ms, 1),
-      writeWithoutMs: rounded(other?.writeP50Ms, 1),
+      writeMs: rounded(own?.writeP99Ms, 1),
+      writeWithoutMs: rounded(other?.writeP99Ms, 1),
       lagMs: rounded(own?.replicaLagP50Ms, 1),
       lagWithoutMs: rounded(other?.replicaLagP50Ms, 1),
     };
   },
   deadAgent({ scenario }) {
-    const { writes, failedWrites, slowestWriteMs } = play(scenario).figures;
-    return { writes, failed: failedWrites, slowestMs: rounded(slowestWriteMs, 1) };
+    const { figures, range } = play(scenario);
+    return {
+      writes: figures.writes,
+      failed: figures.failedWrites,
+      medianMs: rounded(range(3, 4.9).writeP50Ms, 1),
+      medianBeforeMs: rounded(range(1.1, 3).writeP50Ms, 1),
+    };
   },
   zones({ scenario }) {
     const kilobytesOf = (run: ReturnType<typeof play>, fromS: number) =>
@@ -302,11 +358,11 @@ export const CLAIM_RUNS: Readonly<Record<ClaimId, (moment: LinkedMoment) => obje
   },
   diskRead({ scenario }) {
     const run = play(scenario);
-    const slowestMs = (fromS: number) => rounded(run.summary(fromS, fromS + 1).figures.slowestWriteMs, 1);
+    const p99Ms = (fromS: number) => rounded(run.range(fromS, fromS + 1).writeP99Ms, 1);
     return {
       reads: run.report.replication?.agents['disk-read'],
-      slowestMs: slowestMs(4),
-      slowestBeforeMs: slowestMs(1),
+      p99Ms: p99Ms(4),
+      p99BeforeMs: p99Ms(3),
     };
   },
 };

@@ -4,14 +4,11 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { orThrow } from '../../src/model/arguments.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { PUBLISHED_DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { readAddress } from '../../src/scenario/link/address.ts';
 import { CLAIM_LINKS, claimLinksOf, type ClaimId } from '../../src/scenario/claims/links.ts';
-import { planVary } from '../../src/scenario/trade-off/plan.ts';
-import { parseVary } from '../../src/scenario/trade-off/request.ts';
-import { CLAIM_RUNS, linkedMomentOf } from './claim-runs.ts';
+import { CLAIM_RUNS, linkedMomentOf, plottedRunsOf } from './claim-runs.ts';
 
 const FILE = new URL('../../src/scenario/claims/measured.json', import.meta.url);
 const RECORD_AGAIN =
@@ -32,9 +29,7 @@ test.each(PUBLISHED_DESIGN_IDS)(
 );
 
 test('the plot of throughput begins its load only once every Region is captured', async () => {
-  const link = CLAIM_LINKS['rawkv-cdc'].throughput;
-  const flags = must(new URLSearchParams(link.split('?')[1]).get('vary'), 'a trade-off');
-  const { points } = orThrow(planVary((await linkedMomentOf(link)).scenario, [], orThrow(parseVary(flags))));
+  const points = plottedRunsOf(await linkedMomentOf(CLAIM_LINKS['rawkv-cdc'].throughput));
   const { run } = must(
     points.find(({ line }) => line === 'own'),
     'a run with CDC',

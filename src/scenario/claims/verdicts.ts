@@ -12,8 +12,10 @@ export type Verdict = 'holds' | 'partly' | 'fails' | 'unknown';
 export type ClaimWords = {
   readonly [Id in ClaimId]: {
     readonly claim: string;
-    /** Formats the claim's figures as a sentence, or as a table whose first row has the headings. */
-    readonly figure: (figures: ClaimFigures[Id]) => string | readonly (readonly string[])[];
+    /** States the figures that the claim's link shows. `e2e/claims.spec.ts` looks for each of its numbers there. */
+    readonly figure: (figures: ClaimFigures[Id]) => string;
+    /** States figures from other moments or other runs, as a sentence, or as a table whose first row has the headings. */
+    readonly more?: (figures: ClaimFigures[Id]) => string | readonly (readonly string[])[];
     readonly simplified: string;
   };
 };
@@ -28,7 +30,7 @@ const BANK_SUM = 1_000;
 
 const JUDGES: { readonly [Id in ClaimId]: (figures: ClaimFigures[Id]) => Verdict } = {
   maxTs: ({ failing }) => holdsIf(failing === 0),
-  secondValue: ({ wrong }) => holdsIf(wrong === 0),
+  secondValue: ({ wrong, linked }) => holdsIf(wrong + linked.wrong === 0),
   backup: ({ wrong }) => holdsIf(wrong === 0),
   rawLag: ({ productionS }) => holdsIf(productionS < 60),
   latency: ofOverhead,
@@ -60,11 +62,17 @@ const JUDGES: { readonly [Id in ClaimId]: (figures: ClaimFigures[Id]) => Verdict
   ownLog: ({ writeMs, writeWithoutMs }) => holdsIf(writeMs <= writeWithoutMs),
   deadAgent: ({ failed }) => holdsIf(failed === 0),
   zones: ({ beforeKb, movedKb }) => holdsIf(movedKb <= beforeKb),
-  diskRead: ({ reads, slowestMs, slowestBeforeMs }) => holdsIf(reads > 0 && slowestMs < 2 * slowestBeforeMs),
+  diskRead: ({ reads, p99Ms, p99BeforeMs }) => holdsIf(reads > 0 && p99Ms < 2 * p99BeforeMs),
 };
 
 /** Returns a claim's row, for the page and for the manual. */
 export function claimRowOf<Id extends ClaimId>(id: Id, words: ClaimWords) {
-  const { claim, figure, simplified } = words[id];
-  return { claim, figure: figure(MEASURED[id]), verdict: JUDGES[id](MEASURED[id]), simplified };
+  const { claim, figure, more, simplified } = words[id];
+  return {
+    claim,
+    figure: figure(MEASURED[id]),
+    more: more?.(MEASURED[id]),
+    verdict: JUDGES[id](MEASURED[id]),
+    simplified,
+  };
 }

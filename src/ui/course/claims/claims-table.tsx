@@ -44,13 +44,13 @@ export function ClaimsTable({ design, children }: { design: PublishedDesignId; c
 function Row({ id, link }: { id: ClaimId; link: string }) {
   const page = usePage();
   const { claims, verdicts, heads, show } = lazyStrings('claims', claimsEn);
-  const { claim, figure, verdict, simplified } = claimRowOf(id, claims);
+  const { claim, figure, more, verdict, simplified } = claimRowOf(id, claims);
   const Icon = ICONS[verdict];
   return (
     <tr data-claim={id}>
       <th scope="row">{claim}</th>
       <td>
-        {typeof figure === 'string' ? `${withUnbrokenUnits(figure)} ` : <Variants rows={figure} />}
+        {`${withUnbrokenUnits(figure)} `}
         <a
           href={link}
           aria-label={`${show}: ${claim}`}
@@ -64,6 +64,8 @@ function Row({ id, link }: { id: ClaimId; link: string }) {
           {show}
           <ArrowRight aria-hidden="true" />
         </a>
+        {typeof more === 'string' && <p className="claims-more">{withUnbrokenUnits(more)}</p>}
+        {typeof more === 'object' && <Variants rows={more} />}
       </td>
       <td data-verdict={verdict}>
         <span>
