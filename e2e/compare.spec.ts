@@ -109,7 +109,7 @@ test('a variant opens as a run of its own, and Back returns to the original', as
   await tool.locator('[data-example]').click();
   const original = page.url().split('?')[0];
   await tool.getByRole('button', { name: 'Open the variant' }).click({ timeout: 60_000 });
-  await expect(page).toHaveURL(/#v2/);
+  await expect(page).toHaveURL(/#\/run\//);
   await page.goBack();
   await expect.poll(() => page.url().split('?')[0]).toBe(original);
 });

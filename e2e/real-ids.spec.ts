@@ -1,3 +1,5 @@
+import { builder } from '../src/ui/strings/en/builder.ts';
+import { map } from '../src/ui/strings/en/map.ts';
 import { clusterWithHighIds, lowIdsIn } from '../tests/imported/high-ids.ts';
 import {
   chooseInMenu,
@@ -90,4 +92,47 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
     .click({ timeout: 60_000 });
   await expect(page.locator('.layouts-detail')).toContainText(/The run kills store \d{4}\./);
   await expectOnlyRealIds('Topologies');
+});
+
+test('each screen shows a pasted store’s own replicas and leaders', async ({ page }) => {
+  test.slow();
+  const { stores, regions, text } = clusterWithHighIds(3, 1_001);
+  // As pasted, Region `i` has replicas on the three stores from `stores[i]` on, and the first of them is its leader.
+  const pasted = stores.map((id, i) => ({
+    id,
+    held: regions.filter((_, first) => first <= i && i < first + 3),
+    leaders: i < regions.length ? 1 : 0,
+  }));
+  await open(page, '');
+  await chooseInMenu(page, 'Your cluster');
+  await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
+  await page.getByRole('textbox').first().press('ControlOrMeta+v');
+  await page.getByRole('button', { name: 'Run this cluster' }).click();
+  await expect(page).toHaveTitle(/Imported from PD/);
+  await pause(page);
+  await seek(page, '2s');
+  const named = (name: string | RegExp) => page.getByRole('button', { name });
+  for (const { id, held } of pasted) await expect(named(`Store ${id}: ${held.length} replica`)).toBeVisible();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  for (const { id, held, leaders } of pasted) {
+    await expect(named(new RegExp(`^Region \\d+, store ${id}, `))).toHaveCount(held.length);
+    await expect(named(new RegExp(`^Region \\d+, store ${id}, leader`))).toHaveCount(leaders);
+  }
+  const inspector = await openTool(page, 'Inspector');
+  for (const { id, held } of pasted) {
+    await page.evaluate((ref) => window.raftide.select(ref), `store:${id}`);
+    const listed = async () => {
+      const shown = await inspector.innerText();
+      return regions.filter((region) => shown.includes(String(region)));
+    };
+    await expect.poll(listed, `store ${id}`).toEqual(held);
+  }
+  const servers = await openTool(page, 'Servers');
+  for (const { id, held, leaders } of pasted)
+    await expect(servers.getByLabel(map.store(id, 'up', leaders, held.length))).toBeVisible();
+  await chooseInMenu(page, 'Edit');
+  for (const { id, held, leaders } of pasted)
+    await expect(
+      page.locator('[data-view=builder] [data-kind=store]', { hasText: `store ${id}` }),
+    ).toContainText(builder.holds(held.length, leaders));
 });
