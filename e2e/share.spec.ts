@@ -29,6 +29,20 @@ test('pictures of the story and of the open tool are saved, as PNG and as SVG', 
   }
 });
 
+test('a picture of a tool has every line of a text area', async ({ page }) => {
+  await openAt(page, 'first-light', '3s');
+  const script = await openTool(page, 'Script');
+  await script.getByRole('textbox', { name: 'New caption' }).fill('The first line.\nThe second line.');
+  await openSheet(page);
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save Tools as SVG' }).click();
+  const svg = readFileSync(await (await saving).path(), 'utf8');
+  const [first = 0, second = 0] = ['first', 'second'].map((nth) =>
+    Number(new RegExp(` y="([\\d.]+)"[^>]*>The ${nth} line`).exec(svg)?.[1]),
+  );
+  expect(second - first).toBeGreaterThan(10);
+});
+
 freshTest(
   'an SVG has shapes and text of its own, and a control character spoils no picture @full',
   async ({ page }) => {
