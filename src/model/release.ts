@@ -16,6 +16,7 @@ export const RELEASED_DIGESTS: Readonly<Record<string, string>> = {
   '0.9.0': 'bdda4854',
   '0.10.0': '06f4de8d',
   '0.11.0': 'b02eb355',
+  '0.12.0': 'f714f368',
 };
 
 /** The name of this build in links. Until its version is released its runs may still change, so the digest is added. */
