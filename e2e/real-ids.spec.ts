@@ -1,5 +1,5 @@
 import { builder } from '../src/ui/strings/en/builder.ts';
-import { map } from '../src/ui/strings/en/map.ts';
+import { aria } from '../src/ui/strings/en/map.ts';
 import { clusterWithHighIds, lowIdsIn } from '../tests/imported/high-ids.ts';
 import {
   chooseInMenu,
@@ -129,7 +129,7 @@ test('each screen shows a pasted store’s own replicas and leaders', async ({ p
   }
   const servers = await openTool(page, 'Servers');
   for (const { id, held, leaders } of pasted)
-    await expect(servers.getByLabel(map.store(id, 'up', leaders, held.length))).toBeVisible();
+    await expect(servers.getByLabel(aria.store(id, 'up', leaders, held.length))).toBeVisible();
   await chooseInMenu(page, 'Edit');
   for (const { id, held, leaders } of pasted)
     await expect(
