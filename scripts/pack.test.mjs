@@ -199,6 +199,14 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
       programIn('docs/guides/package.md') + isTyped('engine.doc.workload'),
     );
     writeFileSync(path.join(folder, 'demo.ts'), programIn('docs/guides/talks.md') + isTyped('demo.page'));
+    writeFileSync(
+      path.join(folder, 'ids.ts'),
+      `import type { Action, ScenarioDoc } from 'raftide';
+      export const transfer = (region: number, store: number): Action => ({ do: 'transferLeader', region, store });
+      export const placed = (voters: number[], leader: number): ScenarioDoc['cluster']['regions'] => [
+        { voters, leader, mib: 0, keys: 0 },
+      ];`,
+    );
     const tsc = path.join(root, 'node_modules/typescript/bin/tsc');
     const { stdout, status } = spawnSync(process.execPath, [tsc], { cwd: folder, encoding: 'utf8' });
     expect({ stdout, status }).toEqual({ stdout: '', status: 0 });

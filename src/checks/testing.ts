@@ -1,5 +1,5 @@
 import { encodeRawKey } from '../model/key.ts';
-import type { ClusterName } from '../model/ids.ts';
+import type { ClusterName, RegionId, StoreId } from '../model/ids.ts';
 import type { EventOf, RegionChange, TraceEvent, TraceRecord } from '../model/trace.ts';
 import type { Ts } from '../model/ts.ts';
 import type { ClientFailure } from '../model/words/clients.ts';
@@ -45,12 +45,12 @@ export class TraceBuilder {
 
   /* ---- Shorthands that add common trace events ---- */
 
-  leader(region: number, store: number, term: number): this {
+  leader(region: RegionId, store: StoreId, term: number): this {
     const peer = region * 10 + store;
     return this.add({ kind: 'raft.role-changed', region, store, peer, term, role: 'leader', lead: peer });
   }
 
-  follows(region: number, store: number, term: number, leaderStore: number): this {
+  follows(region: RegionId, store: StoreId, term: number, leaderStore: StoreId): this {
     return this.add({
       kind: 'raft.role-changed',
       region,
@@ -63,29 +63,29 @@ export class TraceBuilder {
   }
 
   /** Adds the event in which a peer appends log entries. `entries` are `term:digest` pairs, such as `'5:1 5:2'`. */
-  appended(region: number, store: number, from: number, entries: string): this {
+  appended(region: RegionId, store: StoreId, from: number, entries: string): this {
     return this.add({ kind: 'raft.appended', region, store, from, kinds: [], ...split(entries) });
   }
 
-  applied(region: number, store: number, from: number, entries: string): this {
+  applied(region: RegionId, store: StoreId, from: number, entries: string): this {
     return this.add({ kind: 'raft.applied', region, store, from, ...split(entries) });
   }
 
-  committed(region: number, store: number, index: number, term: number): this {
+  committed(region: RegionId, store: StoreId, index: number, term: number): this {
     return this.add({ kind: 'raft.committed', region, store, index, term });
   }
 
-  persisted(region: number, store: number, index: number, term: number): this {
+  persisted(region: RegionId, store: StoreId, index: number, term: number): this {
     return this.add({ kind: 'raft.persisted', region, store, index, term });
   }
 
-  snapshot(region: number, store: number, index: number, term: number): this {
+  snapshot(region: RegionId, store: StoreId, index: number, term: number): this {
     return this.add({ kind: 'raft.snapshot-applied', region, store, index, term });
   }
 
   recovered(
-    region: number,
-    store: number,
+    region: RegionId,
+    store: StoreId,
     log: { term: number; commit: number; applied: number; last: number },
   ): this {
     return this.add({ kind: 'raft.recovered', region, store, ...log });
@@ -93,8 +93,8 @@ export class TraceBuilder {
 
   /** Adds an update of a Region on a store. The boundaries in `range` are user keys, with '' for either end of the key space. */
   region(
-    region: number,
-    store: number,
+    region: RegionId,
+    store: StoreId,
     reason: RegionChange,
     range: readonly [string, string],
     version: number,
@@ -119,11 +119,11 @@ export class TraceBuilder {
   }
 
   /** Adds the commit of a merge of `source` into `region`, which requires the source to have applied up to `sourceIndex`. */
-  merged(region: number, store: number, source: number, sourceIndex: number): this {
+  merged(region: RegionId, store: StoreId, source: RegionId, sourceIndex: number): this {
     return this.add({ kind: 'region.merge-committed', region, store, source, index: 40, sourceIndex });
   }
 
-  proposed(event: Details & { region: number; index: number; key: string; ts: number }): this {
+  proposed(event: Details & { region: RegionId; index: number; key: string; ts: number }): this {
     return this.add({
       kind: 'raw.proposed',
       store: 1,
@@ -245,24 +245,24 @@ export class TraceBuilder {
   }
 
   /** Adds the event in which a store takes a memory lock with this timestamp for a request. */
-  locked(region: number, store: number, request: number, ts: number): this {
+  locked(region: RegionId, store: StoreId, request: number, ts: number): this {
     return this.add({ kind: 'raw.locked', store, region, request, ts: ts as Ts }, `store-${store}`);
   }
 
-  synced(region: number, store: number, term: number, version = 1): this {
+  synced(region: RegionId, store: StoreId, term: number, version = 1): this {
     return this.add({ kind: 'ts.synced', store, region, term, version });
   }
 
-  flushed(store: number, ts: number): this {
+  flushed(store: StoreId, ts: number): this {
     return this.add({ kind: 'ts.flushed', store, ts: ts as Ts }, `store-${store}`);
   }
 
-  flushFailed(store: number): this {
+  flushFailed(store: StoreId): this {
     return this.add({ kind: 'ts.flush-failed', store, reason: ['tso.no-answer'] }, `store-${store}`);
   }
 
   /** Adds the event in which a store with a hybrid logical clock becomes leader, with that clock at `clock`. */
-  led(region: number, store: number, term: number, clock: number): this {
+  led(region: RegionId, store: StoreId, term: number, clock: number): this {
     return this.add({ kind: 'ts.led', store, region, term, maxTs: 0 as Ts, clock: clock as Ts });
   }
 
@@ -315,17 +315,17 @@ export class TraceBuilder {
   }
 
   /** Adds the event in which a store assigns a write the timestamp of its data. */
-  stamped(region: number, store: number, request: number, ts: number): this {
+  stamped(region: RegionId, store: StoreId, request: number, ts: number): this {
     return this.add({ kind: 'raw.stamped', store, region, request, ts: ts as Ts });
   }
 
-  unlocked(region: number, store: number, request: number, ts: number): this {
+  unlocked(region: RegionId, store: StoreId, request: number, ts: number): this {
     return this.add({ kind: 'raw.unlocked', store, region, request, ts: ts as Ts });
   }
 
   subscribed(
-    region: number,
-    store: number,
+    region: RegionId,
+    store: StoreId,
     requestId: number,
     range: readonly [string, string] = ['', ''],
     checkpointTs = 0,
@@ -345,7 +345,7 @@ export class TraceBuilder {
     });
   }
 
-  snapshotTaken(region: number, store: number, requestId: number, index: number): this {
+  snapshotTaken(region: RegionId, store: StoreId, requestId: number, index: number): this {
     return this.add({ kind: 'cdc.snapshot-taken', store, region, requestId, index });
   }
 
@@ -355,11 +355,11 @@ export class TraceBuilder {
     return this;
   }
 
-  initialized(region: number, store: number, requestId: number): this {
+  initialized(region: RegionId, store: StoreId, requestId: number): this {
     return this.add({ kind: 'cdc.initialized', store, region, requestId, rows: 0 });
   }
 
-  resolved(store: number, ts: number, ...pairs: readonly (readonly [number, number])[]): this {
+  resolved(store: StoreId, ts: number, ...pairs: readonly (readonly [RegionId, number])[]): this {
     return this.add({
       kind: 'cdc.resolved',
       store,
@@ -370,8 +370,8 @@ export class TraceBuilder {
   }
 
   sent(
-    region: number,
-    store: number,
+    region: RegionId,
+    store: StoreId,
     requestId: number,
     key: string,
     ts: number,

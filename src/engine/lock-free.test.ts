@@ -8,7 +8,7 @@ const LOCK_FREE = 'config.cdc.rawResolvedTs=lock-free';
 
 /** The newest resolved ts of each Region, in whole seconds. */
 function resolvedS(run: QueryableTestRun): number[] {
-  return [1, 2, 3, 4].map((region) => {
+  return ([1, 2, 3, 4] as const).map((region) => {
     const newest = run.all('cdc.resolved').findLast(({ regions }) => regions.includes(region));
     return newest === undefined ? NaN : Math.floor(physicalMs(newest.ts) / 1_000);
   });

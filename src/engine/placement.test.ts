@@ -1,6 +1,8 @@
 // @module-tag long
 
 import { ok } from '../base/result.ts';
+import { asRegionId, asStoreId } from '../model/ids.ts';
+import type { RegionId, StoreId } from '../model/ids.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
@@ -49,7 +51,7 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   const layoutAt = (seconds: number) =>
     at(seconds).map(({ id, leader, stores }) => {
       const learners = engine.frame().peers.filter(({ region, learner }) => region === id && learner);
-      const mark = (store: number) => {
+      const mark = (store: StoreId) => {
         if (store === leader) return '*';
         return learners.some((each) => each.store === store) ? 'L' : '';
       };
@@ -58,7 +60,7 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
         .map((store) => `${store}${mark(store)}`)
         .join(' ');
     });
-  const reasons = (region: number) =>
+  const reasons = (region: RegionId) =>
     (engine.inspect(`region:${region}`)?.facts ?? [])
       .filter(({ name }) => name.endsWith('-checker'))
       .map(({ value }) => value);
@@ -67,7 +69,7 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
 
 describe('placeLeaders', () => {
   const BALANCED = { schedulers: ['balance-leader'], tolerantSizeRatio: 1 };
-  const zonesOf = (stores: readonly number[]) => [...new Set(stores.map((store) => Math.ceil(store / 2)))];
+  const zonesOf = (stores: readonly StoreId[]) => [...new Set(stores.map((store) => Math.ceil(store / 2)))];
   const refusalOf = ({ engine }: ReturnType<typeof started>, az: string, where: 'in' | 'out' | 'any') =>
     refusalText(engine.impossible({ do: 'placeLeaders', az, where }));
 
@@ -175,7 +177,7 @@ const WITH_TIFLASH = [
 ];
 
 /** Builds `count` Regions of one size, all on the same stores. */
-function regionsOn(stores: readonly number[], count: number, mib: number) {
+function regionsOn(stores: readonly StoreId[], count: number, mib: number) {
   return {
     splitKeys: Array.from({ length: count - 1 }, (_, i) => `k${10 + i}`),
     regions: Array.from({ length: count }, () => ({ voters: stores, leader: stores[1], mib })),
@@ -303,7 +305,7 @@ describe('placement rules', () => {
       'engine=tiflash, host=h1',
     );
     expect(run.layoutAt(9)).toEqual(['1* 2 3 4 5 6 7L 9L']);
-    expect(refusalText(run.engine.impossible({ do: 'addPeer', region: 1, store: 10 }))).toMatch(
+    expect(refusalText(run.engine.impossible({ do: 'addPeer', region: 1, store: asStoreId(10) }))).toMatch(
       /can hold only learners/,
     );
     expect(refusalText(run.engine.impossible({ do: 'addStore', az: 'az-1', labels: 'zone=x' }))).toMatch(
@@ -375,7 +377,9 @@ describe('the limit on removals', () => {
   it('holds for a store that is down, where a replica counts a fifth', () => {
     const run = started(crowded({ limits: { removePeer: 12 } }), '0s kill process=store-1');
     expect([3.5, 8.5].map((seconds) => begunBy(seconds, run))).toEqual([5, 10]);
-    expect(run.reasons(20)).toContain('Region 20 is waiting for store 1, whose store limit is exhausted');
+    expect(run.reasons(asRegionId(20))).toContain(
+      'Region 20 is waiting for store 1, whose store limit is exhausted',
+    );
   });
 
   it('holds for the surplus replicas of a store that is down', () => {
@@ -445,7 +449,7 @@ describe('stores of unequal size', () => {
       config: { ...config, net, disk: { ...config.disk, bytesPerS: 2 ** 40 } },
     });
   };
-  const heldBy = (store: number, run: ReturnType<typeof started>) =>
+  const heldBy = (store: StoreId, run: ReturnType<typeof started>) =>
     run.at(15).filter(({ stores }) => stores.includes(store)).length;
   const disk = (gib: number, more: object = {}) => ({ disk: { capacityMib: gib * GIB, ...more } });
 

@@ -1,7 +1,7 @@
 import { workerTaskTagOfRegion } from '../model/fault-effect.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
-import { ID_MAX } from '../model/ids.ts';
+import { asRegionId, ID_MAX } from '../model/ids.ts';
 
 /** The lanes (workers) of a store that can be stalled. `scan` has several workers, which stall together. */
 const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'log-read'];
@@ -24,10 +24,10 @@ export const stallLaneFault: FaultKind = {
     'fault.worker-stalled',
     paramText(given, 'process'),
     paramText(given, 'lane'),
-    paramNumber(given, 'region'),
+    asRegionId(paramNumber(given, 'region')),
   ],
   effects: (given) => {
-    const region = paramNumber(given, 'region');
+    const region = asRegionId(paramNumber(given, 'region'));
     const effect = {
       type: 'lane-stalled',
       process: paramText(given, 'process'),

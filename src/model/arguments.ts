@@ -2,6 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from './condition.ts';
 import { parseStopCondition, STOP_CONDITION_METRICS } from './condition.ts';
+import type { RegionId } from './ids.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 import { ID_MAX } from './ids.ts';
 
@@ -90,7 +91,7 @@ export function fieldsValidator<T extends object>(shapes: {
 
 export const ENGINE_STEP_KINDS = ['event', 'message', 'tick'] as const;
 
-const region = nullableValidator(wholeNumberValidator(1, ID_MAX));
+const region = nullableValidator(wholeNumberValidator(1, ID_MAX) as Validator<RegionId>);
 
 const millis = makeValidator('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;

@@ -1,3 +1,4 @@
+import { parseRegionId } from './ids.ts';
 import type { ProcessId, RegionId } from './ids.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 
@@ -43,7 +44,8 @@ export function parseStopCondition(text: string): RunCondition | null {
   switch (word) {
     case 'leader': {
       const match = /^(?:region=(\d{1,15}))?$/.exec(tail);
-      if (match !== null) return { on: 'leader', region: match[1] === undefined ? null : Number(match[1]) };
+      if (match !== null)
+        return { on: 'leader', region: match[1] === undefined ? null : parseRegionId(match[1]) };
       break;
     }
     case 'violation':

@@ -1,5 +1,5 @@
 import type { RaceDiagramData } from './race-diagram.ts';
-import type { ProcessId } from './ids.ts';
+import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 import type { ViolationStatement } from './words/violations/index.ts';
@@ -115,7 +115,7 @@ export interface SentMessage {
   readonly sentAt: SimTime;
   readonly at: SimTime;
   /** The Region and type of each message in a slow Raft batch. */
-  readonly batch?: readonly (readonly [region: number, type: string])[];
+  readonly batch?: readonly (readonly [region: RegionId, type: string])[];
 }
 
 /** One card in the explanation of a violation ("Why it broke"): the events of one process at one moment. */

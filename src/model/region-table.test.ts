@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
+import { asRegionId } from './ids.ts';
 import type { Region } from './region.ts';
 import { rangesOverlap } from './region.ts';
 import { RegionTable } from './region-table.ts';
@@ -10,7 +11,7 @@ interface Row {
 }
 
 function row(id: number, startKey: string, endKey: string, version = 1, confVer = 1, note = 0): Row {
-  return { region: { id, startKey, endKey, epoch: { confVer, version }, peers: [] }, note };
+  return { region: { id: asRegionId(id), startKey, endKey, epoch: { confVer, version }, peers: [] }, note };
 }
 
 function table(...rows: Row[]): RegionTable<Row> {
@@ -77,7 +78,7 @@ describe('a table of Regions', () => {
       const a = rng.below(26);
       const b = rng.between(a + 1, 26);
       const key = (n: number): string => (n === 0 || n === 26 ? '' : String.fromCharCode(97 + n));
-      if (rng.chance(1, 12)) t.remove(rng.below(20));
+      if (rng.chance(1, 12)) t.remove(asRegionId(rng.below(20)));
       else if (t.upsert(row(rng.below(20), key(a), key(b), Math.floor(i / 100) + rng.below(3), 1)) !== null)
         accepted++;
       const rows = t.all();

@@ -1,6 +1,6 @@
 import type { MessageContent } from './flow.ts';
 import type { MessageFamily, MessageIconShape } from './frame.ts';
-import type { ProcessId } from './ids.ts';
+import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { TraceEvent } from './trace.ts';
 
@@ -47,7 +47,7 @@ export interface SpaceTimeMessage {
   readonly family: MessageFamily;
   readonly shape: MessageIconShape;
   /** The Region that the message concerns; 0 for none or several. */
-  readonly region: number;
+  readonly region: RegionId;
   readonly bytes: number;
   /** True if the message was lost in transit. */
   readonly dropped: boolean;

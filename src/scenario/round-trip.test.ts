@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Action } from '../model/command.ts';
+import { asRegionId, asStoreId } from '../model/ids.ts';
 import { ACTIONS, formatAction, formatTimedCommand } from './actions/index.ts';
 import { parseAction, parseTimedCommand } from './actions/parse-action.ts';
 import { decodeLink, encodeLink } from './link/codec.ts';
@@ -21,18 +22,22 @@ import { cloneAsJson, sameScenario, omitDefaults } from './document/omit-default
 const name = fc.stringMatching(/^[a-z0-9][a-z0-9_-]{0,12}$/);
 const key = fc.stringMatching(/^[\x20-\x7e]{1,20}$/);
 const id = fc.integer({ min: 1, max: 1_000_000 });
+const [regionId, storeId] = [id.map(asRegionId), id.map(asStoreId)];
 const moment = fc.integer({ min: 0, max: LIMITS.untilUs });
 
 const action: fc.Arbitrary<Action> = fc.oneof(
-  fc.record({ do: fc.constant('splitRegion' as const), region: id, key }, { requiredKeys: ['do', 'region'] }),
   fc.record(
-    { do: fc.constant('mergeRegion' as const), region: id, target: id },
+    { do: fc.constant('splitRegion' as const), region: regionId, key },
     { requiredKeys: ['do', 'region'] },
   ),
-  fc.record({ do: fc.constant('transferLeader' as const), region: id, store: id }),
-  fc.record({ do: fc.constant('addPeer' as const), region: id, store: id }),
-  fc.record({ do: fc.constant('removePeer' as const), region: id, store: id }),
-  fc.record({ do: fc.constant('movePeer' as const), region: id, from: id, to: id }),
+  fc.record(
+    { do: fc.constant('mergeRegion' as const), region: regionId, target: regionId },
+    { requiredKeys: ['do', 'region'] },
+  ),
+  fc.record({ do: fc.constant('transferLeader' as const), region: regionId, store: storeId }),
+  fc.record({ do: fc.constant('addPeer' as const), region: regionId, store: storeId }),
+  fc.record({ do: fc.constant('removePeer' as const), region: regionId, store: storeId }),
+  fc.record({ do: fc.constant('movePeer' as const), region: regionId, from: storeId, to: storeId }),
   fc.record({
     do: fc.constantFrom('kill' as const, 'restart' as const, 'pause' as const, 'resume' as const),
     process: name,

@@ -1,4 +1,5 @@
 import type { ZoneRow } from '../model/frame.ts';
+import type { RegionId, StoreId } from '../model/ids.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { formatCount } from '../model/words/amounts.ts';
 import type { TextOrStatement } from '../model/words/index.ts';
@@ -59,16 +60,16 @@ export const ENGLISH_TRACK_LABELS = {
     `${ids.length > 1 ? 'Regions' : 'Region'} ${ids.slice(0, 3).join(', ')}${ids.length > 3 ? ', …' : ''}`,
   store: (id: number) => `store ${id}`,
   term: (term: number) => `term ${term}`,
-  leader: (store: number, term: number) => `Leader on store ${store}, term ${term}`,
+  leader: (store: StoreId, term: number) => `Leader on store ${store}, term ${term}`,
   noLeader: 'no leader',
   resolvedLagIs: (lag: string) => `Resolved-ts lag: ${lag}`,
   resolvedTsLate: 'The resolved ts is late',
-  splitFrom: (region: number) => `split from Region ${region}`,
-  mergedInto: (region: number) => `merged into Region ${region}`,
-  preVote: (store: number) => `store ${store}: pre-vote`,
-  campaign: (store: number) => `store ${store}: candidate`,
-  elected: (store: number) => `store ${store} elected`,
-  transfer: (store: number) => `transfer to store ${store}`,
+  splitFrom: (region: RegionId) => `split from Region ${region}`,
+  mergedInto: (region: RegionId) => `merged into Region ${region}`,
+  preVote: (store: StoreId) => `store ${store}: pre-vote`,
+  campaign: (store: StoreId) => `store ${store}: candidate`,
+  elected: (store: StoreId) => `store ${store} elected`,
+  transfer: (store: StoreId) => `transfer to store ${store}`,
   subscribed: 'subscribed',
   scanned: 'scan done',
   unsubscribed: 'unsubscribed',
@@ -79,7 +80,7 @@ export const ENGLISH_TRACK_LABELS = {
   measures: { lag: 'resolved-ts lag', writes: 'writes per second', leader: 'leader’s store' },
   withoutLeader: 'time without a leader',
   keys: (start: string, end: string) => `Keys [${start}, ${end})`,
-  leaderOn: (store: number) => `Leader on store ${store}`,
+  leaderOn: (store: StoreId) => `Leader on store ${store}`,
   writeRate: (rate: string) => `${rate} writes/s`,
   notCaptured: 'no resolved ts',
   normalLag: (limit: string) => `normal (up to ${limit})`,

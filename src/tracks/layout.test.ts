@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { asRegionId, asStoreId } from '../model/ids.ts';
 import type { RegionTrack, ServerTrack, Tracks } from '../model/tracks.ts';
 import { ENGLISH_TRACK_WORDS as words } from './english.ts';
 import { layoutTracks } from './layout.ts';
@@ -12,11 +13,11 @@ const S = 1_000_000;
 const WHOLE = { from: 0, to: 10 * S };
 
 function region(id: number, changes: Partial<RegionTrack> = {}): RegionTrack {
-  const leaders = [{ ...WHOLE, store: 1, term: 6 }];
+  const leaders = [{ ...WHOLE, store: 1, term: 6 }] as const;
   const keys = { startWords: 'a', endWords: 'b', splitFrom: null, mergedInto: null };
   return {
     id: `region:${id}`,
-    region: id,
+    region: asRegionId(id),
     ...WHOLE,
     ...keys,
     leaders,
@@ -28,7 +29,7 @@ function region(id: number, changes: Partial<RegionTrack> = {}): RegionTrack {
 }
 
 function store(id: number, health: 'up' | 'down' = 'up'): ServerTrack {
-  const identity = { id: `store:${id}`, process: `store-${id}`, store: id, az: 'az-1' };
+  const identity = { id: `store:${id}`, process: `store-${id}`, store: asStoreId(id), az: 'az-1' };
   const history = { states: [{ ...WHOLE, health, faults: [] }], clock: [], jumps: [] };
   return { ...identity, kind: 'store', cluster: 'upstream', ...history };
 }

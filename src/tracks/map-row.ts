@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../model/ids.ts';
 import { roundUpToNiceNumber } from '../model/ticks.ts';
 import { formatDuration } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
@@ -66,7 +67,7 @@ function scaleOf(pen: Pen, map: RegionMap, measure: MapMeasure): (cell: number) 
     const stores = [...new Set(map.leaders)].filter((store) => store !== 0).sort((a, b) => a - b);
     const items = new Map<number, LegendItem>();
     for (const store of stores) {
-      const { color, round } = storeColorOf(pen.sheet.tracks, store);
+      const { color, round } = storeColorOf(pen.sheet.tracks, store as StoreId);
       const text = stores.length > STORES_LISTED_MAX ? labels.legend.leader : labels.store(store);
       items.set(store, { color, opacity: round === 0 ? 0.4 : 0.85, text });
     }
@@ -186,7 +187,7 @@ function readCell(pen: Pen, map: RegionMap, column: number, band: number): Readi
   const { labels } = pen;
   const { bands, regions, columnUs } = map;
   const offset = column * bands.length;
-  const region = column < 0 || column >= map.columns ? 0 : (regions[offset + band] ?? 0);
+  const region = column < 0 || column >= map.columns ? 0 : ((regions[offset + band] ?? 0) as RegionId);
   if (region === 0) return null;
   let [first, end] = [band, band + 1];
   while (first > 0 && regions[offset + first - 1] === region) first--;
@@ -199,7 +200,7 @@ function readCell(pen: Pen, map: RegionMap, column: number, band: number): Readi
     title: labels.region(region),
     details: [
       labels.period(pen.time(from), pen.time(to), formatDuration(to - from)),
-      leader === 0 ? labels.noLeader : labels.leaderOn(leader),
+      leader === 0 ? labels.noLeader : labels.leaderOn(leader as StoreId),
       lagUs < 0 ? labels.notCaptured : labels.resolvedLagIs(formatDuration(lagUs)),
       `${labels.keys(bands[first] ?? '', bands[end] ?? '+∞')}: ${labels.writeRate(rate.toFixed(rate < 10 ? 1 : 0))}`,
     ],

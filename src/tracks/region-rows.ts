@@ -1,3 +1,4 @@
+import type { RegionId } from '../model/ids.ts';
 import { formatDuration, US_PER_S } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
 import { regionTrackId } from '../model/tracks.ts';
@@ -184,7 +185,7 @@ export function drawForksAndJoins(
     const place = placeOf(id);
     return place && bandTopOf(place.y, place.h) + LINE_PX / 2;
   };
-  const connect = (own: RegionTrack, at: SimTime, other: number, side: -1 | 1, text: string) => {
+  const connect = (own: RegionTrack, at: SimTime, other: RegionId, side: -1 | 1, text: string) => {
     const [x, y, otherY] = [pen.x(at), middleOf(own.id), middleOf(regionTrackId(other))];
     if (y === undefined || !pen.showsTime(at)) return;
     const bend = Math.min(FORK_PX, side < 0 ? x - pen.left : pen.right - x) * side;

@@ -1,6 +1,7 @@
 import { assert, must } from '../base/assert.ts';
 import { isDeepEqual } from '../base/deep-equal.ts';
 import type { PeerRow } from '../model/frame.ts';
+import type { RegionId, StoreId } from '../model/ids.ts';
 
 /** The numeric fields of a peer row, in column order. */
 const NUMERIC_FIELDS = [
@@ -54,8 +55,8 @@ export function writePeer(row: PeerRow, columns: Float64Array, offset: number): 
 export function readPeer(columns: Float64Array, offset: number): PeerRow {
   const number = (index: number) => columns[offset + index] ?? 0;
   return {
-    region: number(0),
-    store: number(1),
+    region: number(0) as RegionId,
+    store: number(1) as StoreId,
     peer: number(2),
     role: must(ROLES[number(ROLE_COLUMN)], 'role of a replica'),
     learner: number(LEARNER_COLUMN) === 1,

@@ -2,6 +2,7 @@
 
 import { afterEach, describe, expect, test } from 'vitest';
 import { LocalWorker } from '../../tests/local-worker.ts';
+import { asRegionId } from '../model/ids.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 import type { Frame } from '../model/frame.ts';
 import type { TimeAxisMark } from '../model/series.ts';
@@ -65,7 +66,7 @@ describe('the calls to the engine', () => {
     expect(moved.frame.fingerprint).toBe(fingerprint);
     const done = await engine.act({ do: 'splitRegion', region: 2, key: 'g' });
     expect(done.ok).toBe(true);
-    expect(await engine.act({ do: 'splitRegion', region: 99 })).toEqual({
+    expect(await engine.act({ do: 'splitRegion', region: asRegionId(99) })).toEqual({
       ok: false,
       error: ['no.but-one-of', ['no.region', 99], expect.stringMatching(/^1, 2/)],
     });

@@ -10,6 +10,8 @@ import {
 } from '../../src/dump/synthetic-cluster.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { engineAt, engineOf } from '../../src/engine/testing.ts';
+import { asStoreId } from '../../src/model/ids.ts';
+import type { StoreId } from '../../src/model/ids.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { applyEdit, type ScenarioEdit } from '../../src/scenario/builder/edits.ts';
 import { withoutFaults } from '../../src/scenario/document/baselines.ts';
@@ -17,7 +19,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { suggestFieldToVary, variableFieldsOf } from '../../src/scenario/trade-off/fields.ts';
 import { sideEffectsOf } from './side-effects.ts';
 
-const DEAD = 19;
+const DEAD = asStoreId(19);
 
 /** Twelve Regions on nine stores, of which the last is Down. */
 function pasted(): ScenarioDoc {
@@ -36,7 +38,7 @@ function edited(scenario: ScenarioDoc, edit: ScenarioEdit): ScenarioDoc {
   return next.value;
 }
 
-const replicasOn = ({ cluster }: ScenarioDoc, store: number) =>
+const replicasOn = ({ cluster }: ScenarioDoc, store: StoreId) =>
   must(cluster.regions, 'placed Regions').filter(({ voters }) => voters.includes(store)).length;
 
 test('PD counts a pasted Down store as down from the start, and moves nothing to it', () => {

@@ -49,7 +49,7 @@ const placed = {
   ...five,
   cluster: {
     ...five.cluster,
-    regions: Array.from({ length: 6 }, () => ({ voters: [1, 2, 3], leader: 2, mib: 1, keys: 1 })),
+    regions: Array.from({ length: 6 }, () => ({ voters: [1, 2, 3], leader: 2, mib: 1, keys: 1 }) as const),
   },
 };
 

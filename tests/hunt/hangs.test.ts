@@ -47,7 +47,7 @@ function small(commands: readonly ScenarioCommand[], changes: Partial<ScenarioDo
   };
 }
 
-const LOST_MAJORITY = [1, 2].map((store) => ({ at: S / 2, do: 'loseDisk', store }) as const);
+const LOST_MAJORITY = ([1, 2] as const).map((store) => ({ at: S / 2, do: 'loseDisk', store }) as const);
 const DEMAND = { at: 3 * S, do: 'expectRecovery' } as const;
 
 function trialOf(scenario: ScenarioDoc, nemesis: boolean) {

@@ -14,6 +14,7 @@ import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { outcomeInEnglish } from '../../src/engine/outcome/testing.ts';
 import type { Action } from '../../src/model/command.ts';
+import { asStoreId } from '../../src/model/ids.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { formatLongDuration } from '../../src/ui/strings/format.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
@@ -156,7 +157,7 @@ test('a plan that the visitor cancels is not called done', () => {
   const scenario = documentOf(SKETCH, 'remove 11');
   const { engine, act, sentence } = watch(scenario);
   engine.advance(S / 2);
-  act({ do: 'cancelDeleteStore', store: 11 });
+  act({ do: 'cancelDeleteStore', store: asStoreId(11) });
   engine.advance(scenario.untilUs);
   expect(sentence()).toMatch(/^Store 11 stays in service, contrary to the plan\. PD /);
   expect(sentence()).not.toMatch('Done');

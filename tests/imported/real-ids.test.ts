@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { cli } from '../../src/cli/testing.ts';
 import { engineAt } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
+import { asRegionId } from '../../src/model/ids.ts';
 import { formatAction } from '../../src/scenario/actions/index.ts';
 import { omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
@@ -66,7 +67,7 @@ describe.each([
 
   test('splits a Region that has a size but no writes, and then one of its halves', async () => {
     const { out } = await cli(['inspect', 'paste.txt', '--document'], { files: { 'paste.txt': text } });
-    const commands = [1e6, 2e6].map((at) => ({ at, do: 'splitRegion', region: split }) as const);
+    const commands = [1e6, 2e6].map((at) => ({ at, do: 'splitRegion', region: asRegionId(split) }) as const);
     const scenario = { ...orThrow(parseScenario(JSON.parse(out))), workload: [], commands };
     expect(engineAt(scenario, 3e6).frame().regions).toHaveLength(regions.length + 2);
   });

@@ -14,6 +14,7 @@ import { sum } from '../../src/dump/lists.ts';
 import { planClusterChange } from '../../src/dump/plan/index.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { engineOf } from '../../src/engine/testing.ts';
+import type { StoreId } from '../../src/model/ids.ts';
 import { diskUsageOf } from '../../src/model/placement/store-spec.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
@@ -67,7 +68,7 @@ function rehearsed(sketch: SyntheticCluster, change: string, ...texts: string[])
   const engine = engineOf(simulated(sketch, change, ...texts).scenario, false);
   for (let s = 1; !engine.ended && engine.frame().rehearsal?.state !== 'stalled'; s++)
     engine.advance(s * US_PER_S);
-  const heldBy = (store: number) =>
+  const heldBy = (store: StoreId) =>
     engine.frame().regions.filter(({ stores }) => stores.includes(store)).length;
   return { ...must(engine.report().rehearsal, 'its figures'), heldBy, warnings: engine.report().warnings };
 }

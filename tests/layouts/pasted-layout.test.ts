@@ -10,6 +10,7 @@ import {
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { simulateLayoutJob } from '../../src/engine/index.ts';
+import type { StoreId } from '../../src/model/ids.ts';
 import type { FailureRunResult, HealthyRunResult } from '../../src/model/layouts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { validate } from '../../src/scenario/document/validate.ts';
@@ -49,7 +50,7 @@ function played(layout: ScenarioDoc, run: string) {
 
 test('a pasted cluster keeps its misplaced Region, and is the same layout when its link is opened', () => {
   const layout = pasted();
-  const zonesOf = (voters: readonly number[]) =>
+  const zonesOf = (voters: readonly StoreId[]) =>
     new Set(voters.map((id) => storeSpecOf(layout.cluster, id)?.az)).size;
   expect(validate(layout)).toBeNull();
   expect(layout.config.raft).toEqual(DEFAULT_CONFIG.raft);

@@ -13,6 +13,7 @@ import type { SyntheticCluster, SyntheticRegion } from '../../src/dump/synthetic
 import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { hasMajority } from '../../src/dump/voting.ts';
 import { simulateLayoutJob } from '../../src/engine/index.ts';
+import type { StoreId } from '../../src/model/ids.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { possibleFailuresOf } from '../../src/scenario/layouts/failures.ts';
 import { reduceToLayout } from '../../src/scenario/layouts/layout.ts';
@@ -117,10 +118,10 @@ test('the sample of a cluster of any size has a Region that stops wherever the d
     const imported = pasted(sketch);
     const layout = layoutOf(imported);
     const { regions = [] } = layout.cluster;
-    const isKilled = (store: number) =>
+    const isKilled = (store: StoreId) =>
       layout.commands.some((each) => each.do === 'kill' && each.process === `store-${store}`);
     for (const [id, expected] of diagnosed(imported, layout).filter(([each]) => each.startsWith('zone:'))) {
-      const survives = (store: number) =>
+      const survives = (store: StoreId) =>
         !isKilled(store) && `zone:${storeSpecOf(layout.cluster, store)?.az}` !== id;
       const stops = regions.some(({ voters }) => 2 * voters.filter(survives).length <= voters.length);
       expect([i, id, stops]).toEqual([i, id, expected.length > 0]);

@@ -6,6 +6,7 @@ import { performClickedAction } from '../../src/engine/free-play.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import type { Engine } from '../../src/engine/index.ts';
 import type { Action } from '../../src/model/command.ts';
+import { asStoreId, regionIdAfter } from '../../src/model/ids.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
@@ -66,10 +67,10 @@ test.each([
         engine.rewrite([]);
         engine.seek(at);
         const { id: region, leader } = must(engine.frame().regions[i % 6], 'a Region');
-        const store = ((leader + (i % 2)) % 3) + 1;
+        const store = asStoreId(((leader + (i % 2)) % 3) + 1);
         const actions = {
           split: { ...SPLIT, region },
-          merge: { do: 'mergeRegion', region, target: region === 6 ? 5 : region + 1 },
+          merge: { do: 'mergeRegion', region, target: region === 6 ? 5 : regionIdAfter(region, 1) },
           move: { do: 'transferLeader', region, store },
         } as const;
         press(engine, actions[verb]);
@@ -141,7 +142,7 @@ test('a read sent during a test write is told its own answer', () => {
 
 test('quick splits are told by the last one, and their test writes are not blamed on the load', () => {
   const engine = engineAt(STORY, 2.5 * S);
-  for (const region of [4, 4, 2, 3]) {
+  for (const region of [4, 4, 2, 3] as const) {
     press(engine, { ...SPLIT, region });
     engine.advance(engine.at + 50 * MS);
   }

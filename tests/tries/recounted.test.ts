@@ -7,6 +7,7 @@ import { timeThresholdsOf } from '../../src/engine/outcome/thresholds.ts';
 import { compareTries } from '../../src/engine/tries/comparison.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import type { Action } from '../../src/model/command.ts';
+import { asStoreId } from '../../src/model/ids.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { referenceOf } from '../../src/scenario/document/incident.ts';
@@ -23,7 +24,7 @@ const MS = 1_000;
 const SAMPLE_US = 100 * MS;
 
 function drawnActions({ cluster }: ScenarioDoc, rng: Rng): Action[] {
-  const store = 1 + rng.below(cluster.stores.length);
+  const store = asStoreId(1 + rng.below(cluster.stores.length));
   const captures = cluster.captures.length === 0 ? [] : (['kill', 'drainCapture'] as const);
   return [
     { do: 'kill', process: `store-${store}` },

@@ -17,6 +17,7 @@ import { investigate } from '../../src/engine/postmortem/index.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { toEnd } from '../../src/engine/tries/comparison.ts';
 import { orThrow } from '../../src/model/arguments.ts';
+import { asRegionId } from '../../src/model/ids.ts';
 import type { TriesComparison } from '../../src/model/tries.ts';
 import { formatRoundedMs } from '../../src/model/words/amounts.ts';
 import { inPastTense, writeUpWordsEn } from '../../src/model/words/write-up.ts';
@@ -166,7 +167,7 @@ test('a pasted cluster is described with its real IDs', () => {
   const imported = clusterFromTexts(pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch));
   const pasted = must(scenarioOfImportedCluster(imported).scenario, 'a document');
   const store = must(sketch.regions[0]?.leader, 'a leader');
-  const led = sketch.regions.filter(({ leader }) => leader === store).map(({ id }) => id);
+  const led = sketch.regions.filter(({ leader }) => leader === store).map(({ id }) => asRegionId(id));
   const report = reportOf(
     changedScenario({ ...pasted, untilUs: 40 * S }, [`3s kill process=store-${store}`]),
   );

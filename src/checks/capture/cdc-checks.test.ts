@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import type { EventOf, RegionChange } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { resolvedTsProgressCheck } from './resolved-ts-progress.ts';
@@ -75,11 +76,11 @@ describe('snapshot and stream meet', () => {
 /** Region 1 on three stores, store 1 leads in term 5. */
 function three(version = 1): TraceBuilder {
   const trace = new TraceBuilder();
-  for (const store of [1, 2, 3]) updated(trace, store, 'bootstrap', version);
+  for (const store of [1, 2, 3] as const) updated(trace, store, 'bootstrap', version);
   return trace.leader(1, 1, 5).follows(1, 2, 5, 1).follows(1, 3, 5, 1);
 }
 
-function updated(trace: TraceBuilder, store: number, reason: RegionChange, version: number): TraceBuilder {
+function updated(trace: TraceBuilder, store: StoreId, reason: RegionChange, version: number): TraceBuilder {
   const event = { kind: 'region.updated', region: 1, store, cluster: 'upstream', reason } as const;
   return trace.add({ ...event, startKey: '', endKey: '', confVer: 1, version, stores: [1, 2, 3], index: 5 });
 }

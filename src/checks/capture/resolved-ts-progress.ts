@@ -1,4 +1,5 @@
 import { InFlightMap } from '../../base/in-flight.ts';
+import { parseStoreId } from '../../model/ids.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
@@ -410,7 +411,8 @@ class ResolvedTsProgress extends CheckBase {
    */
   private ledSince(key: string): SimTime {
     const encodedKey = encodeRawKey(key);
-    let [holder, version] = [0, -1];
+    let holder: RegionId = 0;
+    let version = -1;
     for (const region of this.regions) {
       const range = this.ranges.get(region);
       if (range !== undefined && range.version > version && rangeContains(range, encodedKey))
@@ -451,7 +453,7 @@ function entryOf(region: RegionId, index: number): number {
 
 function storeOf(process: string): StoreId | null {
   const name = storeName(process);
-  return name.startsWith('store-') ? Number(name.slice('store-'.length)) : null;
+  return name.startsWith('store-') ? parseStoreId(name.slice('store-'.length)) : null;
 }
 
 export const resolvedTsProgressCheck: CheckSpec = {

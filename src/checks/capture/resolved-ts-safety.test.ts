@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
+import { asRegionId, asStoreId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { resolvedTsSafetyCheck } from './resolved-ts-safety.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
@@ -185,8 +187,8 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  */
 function randomHistory(rng: Rng): { history: TraceBuilder; expected: number } {
   const history = new TraceBuilder();
-  const claims: { store: number; from: string; to: string; ts: number }[] = [];
-  const covering = (key: string, ts: number, store: number | null) =>
+  const claims: { store: StoreId; from: string; to: string; ts: number }[] = [];
+  const covering = (key: string, ts: number, store: StoreId | null) =>
     claims.some(
       (claim) =>
         (store === null || claim.store === store) &&
@@ -195,14 +197,14 @@ function randomHistory(rng: Rng): { history: TraceBuilder; expected: number } {
         claim.ts >= ts,
     );
   const index = new Map<number, number>();
-  const waiting: { region: number; index: number; key: string; ts: number; by: number; first: boolean }[] =
+  const waiting: { region: RegionId; index: number; key: string; ts: number; by: StoreId; first: boolean }[] =
     [];
   let expected = 0;
   let clock = 100;
   let request = 1;
   for (let step = 0; step < 70; step++) {
-    const region = rng.between(1, 3);
-    const store = rng.between(1, 3);
+    const region = asRegionId(rng.between(1, 3));
+    const store = asStoreId(rng.between(1, 3));
     const from = rng.below(20);
     const range = [
       LETTERS[from] ?? 'a',
@@ -229,7 +231,7 @@ function randomHistory(rng: Rng): { history: TraceBuilder; expected: number } {
       const write = waiting.find((other) => other.region === region);
       if (write === undefined) continue;
       const elsewhere = write.first && rng.chance(1, 3);
-      const on = elsewhere ? (write.by % 3) + 1 : write.by;
+      const on = elsewhere ? asStoreId((write.by % 3) + 1) : write.by;
       history.applied(write.region, on, write.index, `5:${write.index}`);
       if (covering(write.key, write.ts, write.first ? null : on)) expected++;
       write.first = false;

@@ -183,11 +183,14 @@ class SnapshotCut extends CheckBase {
       const skippedWrite = subscription.expected[0];
       const { region, requestId, store, key, ts } = event;
       const sentDetails = [region, requestId, store, key, ts] as const;
-      const violationId = subscription.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
+      const unexpected: ViolationStatement =
+        subscription.cut < 0
+          ? ['snapshot-cut.before-snapshot', ...sentDetails]
+          : ['snapshot-cut.sent-again', ...sentDetails];
       const statement: ViolationStatement =
         index > 0 && skippedWrite !== undefined
           ? ['snapshot-cut.out-of-order', ...sentDetails, skippedWrite.key, skippedWrite.ts]
-          : [violationId, ...sentDetails];
+          : unexpected;
       if (index > 0 || !subscription.partial) report(this.violation(record, region, store, statement));
     }
     subscription.expected.splice(0, index + 1);

@@ -53,7 +53,10 @@ class ElectionSafety extends CheckBase {
       leadersByTerm.set(event.term, { store: event.store, peer: event.peer });
     } else if (otherLeader.peer !== event.peer || otherLeader.store !== event.store) {
       const { region, store, term } = event;
-      const stores = [Math.min(otherLeader.store, store), Math.max(otherLeader.store, store)] as const;
+      const stores =
+        otherLeader.store < store
+          ? ([otherLeader.store, store] as const)
+          : ([store, otherLeader.store] as const);
       const statement = ['election-safety.two-leaders', region, ...stores, term] as const;
       report(this.violation(record, region, store, statement));
     }

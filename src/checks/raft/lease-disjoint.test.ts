@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { leaseDisjointCheck } from './lease-disjoint.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 class Trace extends TraceBuilder {
-  read(region: number, store: number, term: number): this {
+  read(region: RegionId, store: StoreId, term: number): this {
     return this.add({ kind: 'raft.lease-read', region, store, term });
   }
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
+import { asRegionId, asStoreId } from '../../model/ids.ts';
 import { stateMachineSafetyCheck } from './state-machine-safety.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
@@ -91,8 +92,8 @@ describe('state machine safety', () => {
       const first = new Map<number, number>();
       let expected = 0;
       for (let step = 0; step < 40; step++) {
-        const region = rng.between(1, 2);
-        const store = rng.between(1, 3);
+        const region = asRegionId(rng.between(1, 2));
+        const store = asStoreId(rng.between(1, 3));
         const name = `${region}/${store}`;
         const next = (last.get(name) ?? (first.get(region) ?? 6) - 1) + 1;
         const from = rng.chance(1, 60) ? next + rng.between(1, 3) : next;

@@ -1,4 +1,4 @@
-import type { RegionId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
@@ -101,7 +101,7 @@ class StateMachineSafety extends CheckBase {
       }
       this.evaluations++;
       if (knownTerm === term && entries.get(index, 1) === digest) continue;
-      const other = entries.get(index, 2);
+      const other = entries.get(index, 2) as StoreId;
       const entry = [event.region, store, index] as const;
       const statement: ViolationStatement =
         other === store

@@ -121,8 +121,12 @@ class KeyGuard extends CheckBase {
     stamped.set(ts, { region, request, index: 0, item: lockFree ? record.item : null });
     this.evaluations++;
     if (lockFree || (lockTs > 0 && lockTs < ts)) return;
-    const violationId = lockTs === 0 ? 'key-guard.no-lock' : 'key-guard.lock-not-earlier';
-    report(this.violation(record, region, store, [violationId, region, request, store, ts]));
+    const details = [region, request, store, ts] as const;
+    const statement =
+      lockTs === 0
+        ? (['key-guard.no-lock', ...details] as const)
+        : (['key-guard.lock-not-earlier', ...details] as const);
+    report(this.violation(record, region, store, statement));
   }
 
   private onProposed(

@@ -1,4 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
@@ -66,7 +67,7 @@ class VersionUniqueness extends CheckBase {
       // A batch may write a key twice: that makes one version, with the later value (docs/protocols/raw-writes.md#one-timestamp-per-batch).
       const oneBatch = otherRegion === region && otherIndex === index && otherTerm === term;
       if (!oneBatch) {
-        const entryPositions = [index, region, otherIndex, otherRegion] as const;
+        const entryPositions = [index, region, otherIndex, otherRegion as RegionId] as const;
         const sameValueFlag = otherValue === value ? 1 : 0;
         const statement = [
           'version-uniqueness.twice',

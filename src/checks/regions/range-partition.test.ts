@@ -1,18 +1,19 @@
 import { describe, expect, it } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import { rangePartitionCheck } from './range-partition.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 /** Regions 1 ['', m) and 2 [m, '') on stores 1 and 2, serving. */
 function twoRegions(): TraceBuilder {
   const trace = new TraceBuilder();
-  for (const store of [1, 2]) {
+  for (const store of [1, 2] as const) {
     trace.region(1, store, 'bootstrap', ['', 'm'], 1).region(2, store, 'bootstrap', ['m', ''], 1);
   }
   return trace.proposed({ region: 1, index: 6, key: 'a', ts: 10 });
 }
 
 /** Store `store` applies the split of Region 1 at g; Region 3 is the left half. */
-function split(trace: TraceBuilder, store: number): TraceBuilder {
+function split(trace: TraceBuilder, store: StoreId): TraceBuilder {
   return trace.atOnce((step) => {
     step.region(1, store, 'split', ['g', 'm'], 2, { index: 9 }).region(3, store, 'split-new', ['', 'g'], 2);
   });
@@ -82,7 +83,7 @@ describe('range partition', () => {
     ]);
   });
 
-  const merge = (trace: TraceBuilder, store: number) =>
+  const merge = (trace: TraceBuilder, store: StoreId) =>
     trace.atOnce((step) => {
       step.region(2, store, 'commit-merge', ['', ''], 3, { index: 11 }).add({
         kind: 'region.merge-committed',

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey, encodeTsSuffix } from '../../model/key.ts';
 import type { RaftRole } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -12,7 +13,7 @@ import { splitKeysCheck } from './split-keys.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 class Trace extends TraceBuilder {
-  prepared(region: number, store: number, index: number, version = 2): this {
+  prepared(region: RegionId, store: StoreId, index: number, version = 2): this {
     return this.add({ kind: 'region.merge-prepared', region, store, target: 1, index }).region(
       region,
       store,
@@ -22,10 +23,10 @@ class Trace extends TraceBuilder {
       { confVer: 2, index },
     );
   }
-  rolledBack(region: number, store: number): this {
+  rolledBack(region: RegionId, store: StoreId): this {
     return this.add({ kind: 'region.merge-rolled-back', region, store, target: 1, index: 41 });
   }
-  role(region: number, store: number, term: number, role: RaftRole): this {
+  role(region: RegionId, store: StoreId, term: number, role: RaftRole): this {
     return this.add({
       kind: 'raft.role-changed',
       region,
@@ -36,10 +37,10 @@ class Trace extends TraceBuilder {
       lead: 0,
     });
   }
-  voted(region: number, store: number, term: number, candidate: number): this {
+  voted(region: RegionId, store: StoreId, term: number, candidate: number): this {
     return this.add({ kind: 'raft.voted', region, store, term, candidate });
   }
-  gone(region: number, store: number): this {
+  gone(region: RegionId, store: StoreId): this {
     return this.add({ kind: 'region.destroyed', region, store, reason: ['gone.no-member'] });
   }
 }
@@ -283,12 +284,12 @@ describe('calm leadership', () => {
     const found: unknown[] = [];
     for (const record of later(replaced()).records) check.observe(record, (each) => found.push(each));
     expect(found).toEqual([]);
-    const elsewhere = { ...removed, store: 3 };
+    const elsewhere = { ...removed, store: 3 } as const;
     expect(runCheck(leaderStabilityCheck, later(replaced().add(elsewhere))).words).toHaveLength(1);
   });
 
   it('does not wait for a leader to step down that was removed before the next was elected', () => {
-    const afterRemovalFrom = (store: number): readonly string[] => {
+    const afterRemovalFrom = (store: StoreId): readonly string[] => {
       const history = trace().leader(1, 1, 6).gone(1, store).leader(1, 2, 7);
       for (let i = 0; i < 600; i++) history.committed(9, 3, i, 6);
       return runCheck(leaderStabilityCheck, history).words;

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
+import { asRegionId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { CopyOnWriteList, CopyOnWriteNumbers, CopyOnWriteTriples } from './copy-on-write.ts';
 import { RangeMap } from './range-map.ts';
 import { RegionStateTable } from './region-state-table.ts';
@@ -67,9 +69,9 @@ describe('rows of Regions', () => {
     const rows = new RegionStateTable();
     const { counts, others, visitors } = columnsOf(rows);
     const twin = new Map<string, number>();
-    const peers = [1, 1_023, 1_024, 100_001].flatMap((region) =>
-      [1, 101].map((store) => [region, store] as const),
-    );
+    const peers = [1, 1_023, 1_024, 100_001]
+      .map(asRegionId)
+      .flatMap((region) => ([1, 101] as const).map((store) => [region, store] as const));
     const names = ([region, store]: readonly [number, number]) =>
       [`count ${region} ${store}`, `other ${region} ${store}`, `visits ${region}`] as const;
     const read = (from: RegionStateTable) => {
@@ -83,7 +85,7 @@ describe('rows of Regions', () => {
     for (let step = 0; step < 200; step++) {
       const before = read(rows);
       const copy = rows.clone();
-      const peer = peers[rng.below(peers.length)] as readonly [number, number];
+      const peer = peers[rng.below(peers.length)] as readonly [RegionId, StoreId];
       const [region, store] = peer;
       const [count, other, visits] = names(peer);
       if (rng.chance(1, 4)) {

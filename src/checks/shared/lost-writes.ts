@@ -178,7 +178,7 @@ export class LostWrites {
     for (let index = 0; index < this.entryCount; index++) {
       const key = entries.get(index, 0);
       const entry = {
-        region: entries.get(index, 1),
+        region: entries.get(index, 1) as RegionId,
         index: entries.get(index, 2),
         term: this.terms.get(index),
       };

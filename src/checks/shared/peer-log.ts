@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { PeerColumn, RegionStateTable } from './region-state-table.ts';
 import { SameTermRanges } from './same-term-ranges.ts';
@@ -99,7 +100,7 @@ export class PeerLogs {
   }
 
   /** Returns the Raft log of the Region's peer on this store; an empty log if nothing is known of the peer. */
-  of(region: number, store: number): PeerLog {
+  of(region: RegionId, store: StoreId): PeerLog {
     return this.logs.get(region, store) ?? this.logs.set(region, store, new PeerLog());
   }
 

@@ -1,4 +1,5 @@
 import { InFlightMap } from '../../base/in-flight.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from '../shared/shared-state.ts';
@@ -90,8 +91,8 @@ class Causality extends CheckBase {
     begun: Begun,
     { key, ts, request }: Pick<WriteProposal, 'key' | 'ts' | 'request'>,
     where: { readonly at: number; readonly n: number },
-    region: number,
-    store: number,
+    region: RegionId,
+    store: StoreId,
     report: ReportViolation,
   ): void {
     if (begun.floor === 0) return;

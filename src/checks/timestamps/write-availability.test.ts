@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { writeAvailabilityCheck } from './write-availability.ts';
@@ -11,10 +12,10 @@ class Trace extends TraceBuilder {
     for (let i = 0; i < ms; i++) this.add({ kind: 'cdc.unsubscribed', store: 9, region: 9, requestId: 9 });
     return this;
   }
-  stampedBy(store: number): this {
+  stampedBy(store: StoreId): this {
     return this.add({ kind: 'raw.stamped', store, region: 1, request: 1, ts: 1 as Ts });
   }
-  refusedBy(store: number, error: string): this {
+  refusedBy(store: StoreId, error: string): this {
     return this.add({ kind: 'raw.refused', store, region: 1, request: 2, error });
   }
   down(process: string): this {

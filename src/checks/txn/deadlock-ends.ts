@@ -1,3 +1,4 @@
+import { parseStoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -132,7 +133,7 @@ class DeadlockEnds extends CheckBase {
         return;
       case 'process.started':
         if (event.process.startsWith('store-'))
-          this.lockWaits = this.lockWaits.withStore(Number(event.process.slice('store-'.length)));
+          this.lockWaits = this.lockWaits.withStore(parseStoreId(event.process.slice('store-'.length)));
         this.onFault(event.process, false, at);
         return;
       case 'process.resumed':

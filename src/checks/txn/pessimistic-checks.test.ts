@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { deadlockEndsCheck } from './deadlock-ends.ts';
@@ -11,7 +12,7 @@ const ts = (n: number) => n as Ts;
 const started = () => new TraceBuilder().region(1, 1, 'bootstrap', ['', ''], 1).leader(1, 1, 6);
 
 describe('lock-exclusive', () => {
-  const lock = (trace: TraceBuilder, store: number, startTs: number) =>
+  const lock = (trace: TraceBuilder, store: StoreId, startTs: number) =>
     trace.add({
       kind: 'txn.locked',
       store,
@@ -69,7 +70,7 @@ describe('deadlock-ends', () => {
   function waiting(rounds: number, holders: readonly [number, number], trace = started()) {
     for (let round = 0; round < rounds; round++) {
       [10, 20].forEach((startTs, i) => {
-        const about = { store: 1, region: 1, request: i, key: `t1_r${i}` };
+        const about = { store: 1, region: 1, request: i, key: `t1_r${i}` } as const;
         trace.add({ kind: 'txn.waits', ...about, startTs: ts(startTs), holderTs: ts(holders[i] ?? 0) });
       });
       trace.wait(1_010);
@@ -104,7 +105,7 @@ describe('deadlock-ends', () => {
   });
 
   test('judges by the longest lock wait in force', () => {
-    const changed = (value: number, ...stores: number[]) => {
+    const changed = (value: number, ...stores: StoreId[]) => {
       const trace = started();
       for (const store of [1, 2])
         trace.add({ kind: 'process.started', process: `store-${store}`, incarnation: 1 });

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { safeTsSoundCheck } from './safe-ts-sound.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
@@ -7,17 +8,17 @@ import { runCheck, TraceBuilder } from '../testing.ts';
 class Replicas extends TraceBuilder {
   constructor() {
     super();
-    for (const store of [1, 2]) this.region(1, store, 'bootstrap', ['', ''], 1);
+    for (const store of [1, 2] as const) this.region(1, store, 'bootstrap', ['', ''], 1);
   }
 
   /** Adds a commit that only store 1 applies. */
-  commit(ts: number, region = 1, version = 1): this {
+  commit(ts: number, region: RegionId = 1, version = 1): this {
     const entry = { store: 1, cluster: 'upstream', region, index: 6, term: 1, version, request: 1 } as const;
     const write = { key: 't1_r0', value: 'v', startTs: 1 as Ts, ts: ts as Ts, sourceTs: 0 as Ts };
     return this.add({ kind: 'txn.commit-proposed', ...entry, ...write }).apply(1, region);
   }
 
-  apply(store: number, region = 1): this {
+  apply(store: StoreId, region: RegionId = 1): this {
     return this.add({ kind: 'raft.applied', region, store, from: 6, terms: [1], digests: [0] });
   }
 

@@ -1,4 +1,5 @@
 import { clusterOf } from '../../model/ids.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { isReadClient } from '../../model/reads.ts';
 import { isSyncpointKey } from '../../model/record-key.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
@@ -105,7 +106,7 @@ class SnapshotIsolation extends CheckBase {
 
   private onCommit(
     step: EventOf<'txn.commit-proposed'>,
-    applied: { readonly at: number; readonly n: number; readonly store: number },
+    applied: { readonly at: number; readonly n: number; readonly store: StoreId },
     report: ReportViolation,
   ): void {
     const { key, startTs, ts, value } = step;

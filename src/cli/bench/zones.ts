@@ -1,5 +1,7 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { regionIdAfter } from '../../model/ids.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { keyAtFraction } from '../../scenario/library/many-regions.ts';
@@ -91,7 +93,7 @@ function writes(
  * Advances the run to `untilUs`, and returns how long the leaders of these Regions lacked some peer's zone. That is the time to the last
  * sample in which one of them replicated to a peer directly for that reason.
  */
-function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: number): number {
+function blindUs(engine: HeadlessEngine, regions: readonly RegionId[], untilUs: number): number {
   const from = engine.at;
   let blind = 0;
   while (engine.at < untilUs) {
@@ -117,7 +119,11 @@ export function measureZoneTableCost(
   const zoneNewsBefore = engine.report().replication.zoneNews;
   engine.advance(SPLIT_AT_US);
   // The Region created by the split has the next free id.
-  const afterSplit = blindUs(engine, [1, regions + 1, regions + 2], MERGE_AT_US);
+  const afterSplit = blindUs(
+    engine,
+    [1, regionIdAfter(1, regions), regionIdAfter(1, regions + 1)],
+    MERGE_AT_US,
+  );
   const { zoneNews, zonesKept } = engine.report().replication;
   const afterMerge = blindUs(engine, [4, 5, 6], UNTIL_US);
   const { operations } = engine.report();

@@ -1,3 +1,5 @@
+import { asStoreId } from '../../model/ids.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../../scenario/document/document.ts';
 import { IMPORTED_EVICTION_AT } from '../../scenario/document/imported-state.ts';
@@ -77,7 +79,7 @@ export function scenarioOfImportedCluster(
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
     .map(idOf);
   const { isKnown: isPdKnown, dead: deadMembers, ...pd } = pdOf(imported, zones, homes);
-  const here = (ids: readonly number[]): number[] => ids.filter((id) => stores.includes(id));
+  const here = (ids: readonly number[]) => ids.filter((id) => stores.includes(id)).map(asStoreId);
   const dead = stores.filter((id) => isStoreDead(id, imported));
   const leaving = leavingOf(listed, plan);
   const { labelsOf, ...placement } = scenarioPlacementRules(
@@ -285,7 +287,7 @@ function outageCommands(
   { zone, stores }: Outage,
   zones: Zones,
   dead: readonly number[],
-  here: (ids: readonly number[]) => number[],
+  here: (ids: readonly number[]) => StoreId[],
 ) {
   if (zone !== undefined && zones.names.length > 1)
     return [{ at: FIRST_PD_ROUND_US, do: 'killAz', az: zones.idOf(zone) }];
@@ -295,7 +297,7 @@ function outageCommands(
 /** Converts a group of real Regions to one simulated Region. `here` leaves out the stores that are not simulated. */
 function regionOf(
   group: RegionGroup,
-  here: (ids: readonly number[]) => number[],
+  here: (ids: readonly number[]) => StoreId[],
   imported: ImportedCluster,
 ): RegionSpec {
   const { members, representative } = group;

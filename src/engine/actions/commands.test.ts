@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import type { Action } from '../../model/command.ts';
+import { asRegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { createEngine } from '../index.ts';
 import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, SHORT_STORY, storyOf, refusalText } from '../testing.ts';
@@ -78,7 +79,7 @@ test('a replica moves to a store without one, and the inspector tells who votes'
   const engine = engineAt({ ...FULL_CLUSTER_SCENARIO, cluster: wide }, 2 * S);
   const region = engine.frame().regions.find((row) => row.id === 2);
   const from = region?.stores[1] ?? 0;
-  const to = [1, 2, 3, 4].find((store) => region?.stores.includes(store) === false) ?? 0;
+  const to = ([1, 2, 3, 4] as const).find((store) => region?.stores.includes(store) === false) ?? 0;
   expect(engine.act({ do: 'movePeer', region: 2, from, to })).toMatchObject({ ok: true });
   engine.advance(4 * S);
   const moved = engine.frame().regions.find((row) => row.id === 2);
@@ -93,16 +94,16 @@ test('an impossible action is refused with the reason, and nothing happens', () 
   const engine = engineAt(FULL_CLUSTER_SCENARIO, 2 * S);
   const before = { fingerprint: engine.fingerprint, commands: engine.doc.commands };
   const reasons: readonly [Action, RegExp][] = [
-    [{ do: 'splitRegion', region: 99 }, /no Region 99/],
+    [{ do: 'splitRegion', region: asRegionId(99) }, /no Region 99/],
     [{ do: 'splitRegion', region: 2, key: 'zz' }, /cannot split Region 2/],
     [{ do: 'mergeRegion', region: 1, target: 4 }, /not adjacent/],
     [{ do: 'mergeRegion', region: 6 }, /last one/],
-    [{ do: 'mergeRegion', region: 1, target: 77 }, /no Region 77/],
+    [{ do: 'mergeRegion', region: 1, target: asRegionId(77) }, /no Region 77/],
     [{ do: 'transferLeader', region: 1, store: 9 }, /no peer on store 9/],
     [{ do: 'transferLeader', region: 1, store: 1 }, /leader of Region 1 is already on store 1/],
     [{ do: 'addPeer', region: 1, store: 2 }, /already has a peer on store 2/],
     [{ do: 'addPeer', region: 1, store: 9 }, /no store 9/],
-    [{ do: 'removePeer', region: 99, store: 1 }, /no Region 99/],
+    [{ do: 'removePeer', region: asRegionId(99), store: 1 }, /no Region 99/],
     [{ do: 'movePeer', region: 1, from: 9, to: 2 }, /no peer on store 9/],
     [{ do: 'kill', process: 'store-9' }, /no process "store-9"/],
     [{ do: 'restart', process: 'store-1' }, /is running/],

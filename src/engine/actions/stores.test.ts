@@ -2,6 +2,7 @@
 
 import { describe, expect, it } from 'vitest';
 import type { Action } from '../../model/command.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
@@ -32,8 +33,8 @@ const why = (engine: Engine, action: Action): string => {
   const reason = engine.impossible(action);
   return reason === null ? '' : formatStatement(reason, english);
 };
-const store = (engine: Engine, id: number) => engine.frame().stores.find((row) => row.id === id);
-const placed = (engine: Engine, id: number): number =>
+const store = (engine: Engine, id: StoreId) => engine.frame().stores.find((row) => row.id === id);
+const placed = (engine: Engine, id: StoreId): number =>
   engine.frame().regions.filter((row) => row.cluster === 'upstream' && row.stores.includes(id)).length;
 const states = (events: readonly TraceEvent[]): string[] =>
   events.flatMap((event) => (event.kind === 'pd.store-state' ? [`${event.store} ${event.state}`] : []));

@@ -1,4 +1,5 @@
 import { must } from '../../base/assert.ts';
+import { parseStoreId } from '../../model/ids.ts';
 import type { ZoneId, StoreId } from '../../model/ids.ts';
 import { labelOf, parseLabels } from '../../model/placement/labels.ts';
 import { readStoreOption, storeOptionSpec, storeOptionText } from '../../model/settings/store-options.ts';
@@ -159,5 +160,5 @@ function idsOf(stores: string): StoreId[] {
   return stores
     .split(',')
     .filter((each) => each.trim() !== '')
-    .map((each) => (/^\s*\d{1,15}\s*$/.test(each) ? Number(each) : 0));
+    .map((each) => (/^\s*\d{1,15}\s*$/.test(each) ? parseStoreId(each) : 0));
 }

@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
+import type { RegionId } from '../../model/ids.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
 import { WriteTracker } from './write-tracker.ts';
 
-function proposed(region: number, index: number, term: number, ts: number): TraceEvent {
+function proposed(region: RegionId, index: number, term: number, ts: number): TraceEvent {
   return {
     kind: 'raw.proposed',
     store: 1,
@@ -22,7 +23,7 @@ function proposed(region: number, index: number, term: number, ts: number): Trac
   };
 }
 
-function applied(region: number, from: number, ...terms: number[]): TraceEvent {
+function applied(region: RegionId, from: number, ...terms: number[]): TraceEvent {
   return { kind: 'raft.applied', region, store: 1, from, terms, digests: terms.map(() => 0) };
 }
 

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { US_PER_S as S } from '../../model/time.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { storeActor } from '../servers/stores.ts';
@@ -190,7 +191,7 @@ test('a leader needs the check-leader worker of a follower, and not its own', ()
 });
 
 test('a merge is a step, which also needs a leader in the other Region', () => {
-  const merge = (mergesWith: number, ...script: TestScript) =>
+  const merge = (mergesWith: RegionId, ...script: TestScript) =>
     formatCause(mergeObstacle('store-1', 1, waiting('store-1', { mergesWith }, after(...script))));
   expect([merge(0), merge(2), merge(2, 'kill process=store-2')]).toEqual([
     null,

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { RangeAwaitingResolvedTs } from '../../model/awaited.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { US_PER_MS as MS } from '../../model/time.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
@@ -92,14 +93,13 @@ describe('a round of the leader', () => {
   test('needs PD and its clock, and waits for a silent store until a timeout', () => {
     expect(round(after('kill process=pd-1'))).toBe('pd > down pd-1 (restart)');
     expect(round(after('clock-skew process=pd-1'))).toBe('pd > clock pd-1 (heal-delay)');
-    expect([[], [3]].map((silent) => round(waiting({ silent }, after('pause process=store-3'))))).toEqual([
-      NEXT,
-      'paused store-3 (timeout)',
-    ]);
+    expect(
+      ([[], [3]] as const).map((silent) => round(waiting({ silent }, after('pause process=store-3')))),
+    ).toEqual([NEXT, 'paused store-3 (timeout)']);
   });
 
   test('waits for a write in flight that is older than distance explains, also in another Region', () => {
-    const behind = (ms: number, region: number, ctx = after()) =>
+    const behind = (ms: number, region: RegionId, ctx = after()) =>
       round(waiting({ write: { key: 'k', region, sinceUs: ctx.world.now - ms * MS } } as Waits, ctx));
     expect([behind(50, 1), behind(51, 1)]).toEqual([NEXT, `lock k 1 1 ${NOW - 51 * MS} > unknown (unknown)`]);
     expect(behind(51, 2, after('kill process=store-2'))).toMatch(/^lock k 2 .* > leader 2 > down store-2/);

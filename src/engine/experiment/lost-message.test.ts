@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
@@ -107,7 +108,7 @@ test('it notes when the receiver first rejects an append', () => {
 
 describe('after a lost vote', () => {
   const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2 } as const;
-  function endOnceElected(store: number, watcher: LostMessageWatcher) {
+  function endOnceElected(store: StoreId, watcher: LostMessageWatcher) {
     watcher.onRecord(fakeTraceRecord(200, { ...ELECTED, store }));
     return watcher.outcome.end;
   }

@@ -4,7 +4,7 @@ import { chooseMessagesToDraw } from './choose.ts';
 import type { RecordedQueueItem } from './recorder.ts';
 import { fakeSentMessage, fakeFiredTimer } from './testing.ts';
 
-const SUBJECT = { regions: [4], spans: [], key: null, isPd: false };
+const SUBJECT = { regions: [4] as const, spans: [], key: null, isPd: false };
 
 function raft(seq: number, cause: number, way: string, type: string, fields: object = {}, region = 4) {
   const message = {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import type { RegionId } from '../../model/ids.ts';
 import { fakeTraceRecord, stub } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
@@ -11,7 +12,7 @@ const CAPTURE = { id: 'capture-a', kind: 'capture', cluster: 'upstream' } as con
 const R_PD = { id: 'r-pd-1', kind: 'pd', cluster: 'recovery' } as const;
 const R_STORE = { id: 'r-store-101', kind: 'store', cluster: 'recovery' } as const;
 const R_CAPTURE = { id: 'r-capture', kind: 'capture', cluster: 'recovery' } as const;
-const SUBJECT = { regions: [2, 4], spans: ['s'], key: null, isPd: false };
+const SUBJECT = { regions: [2, 4] as const, spans: ['s'], key: null, isPd: false };
 
 test('PD, etcd and the downstream cluster have one lane each, unless the flow is about a member', () => {
   const lanes = (target?: Parameters<typeof laneIdOf>[2], isPd = false) =>
@@ -79,7 +80,7 @@ describe('the roles of a process from 10 to 50 µs', () => {
   });
 
   test('follow its own elections in the subject’s Regions, with one role for each moment', () => {
-    const becomes = (role: 'leader' | 'candidate' | 'pre-candidate', region = 4) =>
+    const becomes = (role: 'leader' | 'candidate' | 'pre-candidate', region: RegionId = 4) =>
       ({ kind: 'raft.role-changed', role, region }) as const;
     const events: Happened[] = [
       [15, becomes('leader'), 'store-2'],

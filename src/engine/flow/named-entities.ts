@@ -32,7 +32,7 @@ export function entitiesNamedIn(thing: object): NamedEntities {
   // Ignore the keys in an initial scan's rows: such a message is about the subscription, not about those keys.
   const isScan = valuesAtFieldPath(thing, 'initialized').includes(true);
   return {
-    regions: read(ENTITY_FIELD_PATHS.regions).filter((id) => typeof id === 'number'),
+    regions: read(ENTITY_FIELD_PATHS.regions).filter((id): id is RegionId => typeof id === 'number'),
     spans: read(ENTITY_FIELD_PATHS.spans).filter((id) => typeof id === 'string'),
     keys: isScan ? [] : read(ENTITY_FIELD_PATHS.keys).filter((key) => typeof key === 'string'),
   };

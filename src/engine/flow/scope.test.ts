@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageFlowSpec } from '../../model/flow.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { fakeTraceRecord } from '../journal/testing.ts';
 import {
   recordsSimilarToSteps,
@@ -28,7 +29,7 @@ test('a step has the record that it names, else the one with the command’s key
 });
 
 test('the records like a step’s own have its kind and role, lie after the step before, and are of the Region that the command names', () => {
-  const change = (at: number, role: 'leader' | 'follower' = 'leader', region = 2) =>
+  const change = (at: number, role: 'leader' | 'follower' = 'leader', region: RegionId = 2) =>
     fakeTraceRecord(at, { kind: 'raft.role-changed', role, region });
   const [first, own] = [fakeTraceRecord(10, { kind: 'pd.elected' }), change(50)];
   const records = [

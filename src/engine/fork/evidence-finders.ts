@@ -1,4 +1,5 @@
 import type { ExplanationEvent, ExplanationEventKind } from '../../model/fork.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { isNewEventKind } from '../../model/words/log/index.ts';
@@ -184,7 +185,7 @@ export const appliedDdlFinder = (jobTs: Ts): EvidenceFinder =>
 export const checkpointAtTsFinder = (ts: Ts): EvidenceFinder =>
   firstEventFinder('changefeed.persisted', (event) => event.checkpoint >= ts);
 
-export const lastElectionFinder = (region: number, store: number): EvidenceFinder =>
+export const lastElectionFinder = (region: RegionId, store: StoreId): EvidenceFinder =>
   lastEventFinder(
     'raft.role-changed',
     (event) => event.region === region && event.store === store && event.role === 'leader',

@@ -188,7 +188,7 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
 /** Lists the store from which each replica gets its entries; empty unless follower replication is on. */
 function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionFact[] {
   if (run.scenario.config.replication.mode === 'leader') return [];
-  const storeOf = (id: number): number => region.peers.find((each) => each.id === id)?.storeId ?? 0;
+  const storeOf = (id: number): StoreId => region.peers.find((each) => each.id === id)?.storeId ?? 0;
   return status.progress
     .filter((pr) => pr.id !== peer)
     .map((pr) =>

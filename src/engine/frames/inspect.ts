@@ -1,3 +1,4 @@
+import { parseRegionId, parseStoreId } from '../../model/ids.ts';
 import type { EntityRef, Inspection, InspectionFact } from '../../model/inspection.ts';
 import type { TextOrStatement } from '../../model/words/index.ts';
 import { stopsGracefully } from '../../model/servers.ts';
@@ -38,13 +39,13 @@ export function inspect(ref: EntityRef, run: Run): Inspection | null {
   const name = ref.slice(colonIndex + 1);
   switch (kind) {
     case 'region':
-      return inspectRegion(Number(name), run);
+      return inspectRegion(parseRegionId(name), run);
     case 'peer': {
-      const [region, store] = name.split('@');
-      return inspectPeer(Number(region), Number(store), run);
+      const [region = '', store = ''] = name.split('@');
+      return inspectPeer(parseRegionId(region), parseStoreId(store), run);
     }
     case 'store':
-      return inspectProcess(storeProcess(Number(name), run.world), ref, run);
+      return inspectProcess(storeProcess(parseStoreId(name), run.world), ref, run);
     case 'process':
     case 'capture':
       return inspectProcess(name, ref, run);

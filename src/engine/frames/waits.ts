@@ -78,7 +78,7 @@ function downTimers({ world, scenario }: Run, stores: readonly Process[]): Timer
   const upstreamStores = stores.filter(({ cluster }) => cluster === 'upstream');
   return upstreamStores.flatMap((store): TimerRow[] => {
     const { storeId } = storeActor(store);
-    const place = { owner, of: store.id, region: 0 };
+    const place = { owner, of: store.id, region: 0 } as const;
     const timer = pd.state.downTimerOf(storeId, world.now);
     if (timer !== null) return [{ what: 'store-down', ...place, ...timer, floorUs: maxPeerDownUs }];
     if (!pd.state.needsDownPeerReports(storeId, world.now)) return [];

@@ -1,3 +1,4 @@
+import type { RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { TraceFilter, TraceWindow } from '../api.ts';
@@ -122,7 +123,7 @@ export function isInScope(record: TraceRecord, { area, matchesKind, region, proc
   );
 }
 
-export function concernsRegion(event: TraceEvent, region: number): boolean {
+export function concernsRegion(event: TraceEvent, region: RegionId): boolean {
   return (
     ('region' in event && event.region === region) ||
     ('regions' in event && event.regions.includes(region)) ||

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest';
+import { asRegionId } from '../../model/ids.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
 import { RecentRaftBatches } from './recent-batches.ts';
@@ -24,8 +26,12 @@ function deliveredOf(...batches: Delivery[]): RecentRaftBatches {
 
 /** Delivers `count` batches, each with one append for the Region that `regionOf` returns for its number. */
 const appends = (count: number, regionOf: (seq: number) => number) =>
-  deliveredOf(...Array.from({ length: count }, (_, seq) => fakeRaftBatch(seq, WAY, [regionOf(seq), APPEND])));
-const seqsIn = (delivered: RecentRaftBatches, after = -1, preferred = 0) =>
+  deliveredOf(
+    ...Array.from({ length: count }, (_, seq) =>
+      fakeRaftBatch(seq, WAY, [asRegionId(regionOf(seq)), APPEND]),
+    ),
+  );
+const seqsIn = (delivered: RecentRaftBatches, after = -1, preferred: RegionId = 0) =>
   delivered.since(after, preferred).map(({ seq }) => seq);
 
 test('it lists the Raft messages that ended after a moment, oldest first', () => {
@@ -64,7 +70,8 @@ test('a message is found by its batch, Region and label, also while it is in fli
       [2, raftMessageOf('MsgApp')],
     ),
   );
-  const contentOf = (seq: number, region = 2) => delivered.contentOf({ seq, region, label: 'append' }, WORLD);
+  const contentOf = (seq: number, region: RegionId = 2) =>
+    delivered.contentOf({ seq, region, label: 'append' }, WORLD);
   expect(contentOf(1)).toEqual({
     type: 'MsgAppend',
     term: 6,

@@ -1,4 +1,5 @@
 import type { Cause } from '../../model/cause.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
@@ -42,7 +43,7 @@ export function raftMessageOf(type: RaftMessage['type'], fields: object = {}): R
 export function fakeRaftBatch(
   seq: number,
   way: string,
-  ...parts: (readonly [region: number, message: RaftMessage])[]
+  ...parts: (readonly [region: RegionId, message: RaftMessage])[]
 ): Delivery {
   const [from = '', to = ''] = way.split('>');
   const message = { kind: 'raft.batch', items: parts.map(([region, raft]) => ({ region, message: raft })) };

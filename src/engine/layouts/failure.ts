@@ -2,6 +2,8 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
+import { parseStoreId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRunResult, OperatorRemedy } from '../../model/layouts.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
@@ -147,8 +149,8 @@ function remedyFor(frame: Frame): OperatorRemedy {
   return frame.faults.some(({ fault }) => fault === 'cut-link') ? 'mend-link' : 'investigate';
 }
 
-function replicasOf({ peers, stores }: Frame, region: number) {
-  const isUp = (store: number) => stores.some(({ id, health }) => id === store && health === 'up');
+function replicasOf({ peers, stores }: Frame, region: RegionId) {
+  const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health === 'up');
   return peers.flatMap((peer) =>
     peer.region === region ? [{ isVoter: !peer.learner, isUp: isUp(peer.store) }] : [],
   );
@@ -187,7 +189,7 @@ function stepFor(remedy: OperatorRemedy | null, { stores }: Frame): Action | nul
 function withoutStandIns(action: Action, { cluster }: ScenarioDoc): Action {
   if (action.do !== 'removeFailedStores' || cluster.firstNewIds === undefined) return action;
   const stores = action.stores.split(',').filter((id) => {
-    const { realId, down } = storeSpecOf(cluster, Number(id)) ?? {};
+    const { realId, down } = storeSpecOf(cluster, parseStoreId(id)) ?? {};
     return realId !== undefined || down !== true;
   });
   return { ...action, stores: stores.join() };

@@ -28,7 +28,7 @@ export interface PlayedRun {
 /** Returns Regions as a sentence names them: by ID, or by the number of real Regions that they represent in a sampled cluster. */
 export function namedRegions(regions: Iterable<RegionId>, { scenario }: Run): RegionIdsOrCount {
   const ids = [...new Set(regions)].sort((a, b) => a - b);
-  const count = ids.reduce((sum, id) => sum + realRegionCountOf(scenario, id), 0);
+  const count = ids.reduce<number>((sum, id) => sum + realRegionCountOf(scenario, id), 0);
   return count === ids.length ? ids : count;
 }
 

@@ -21,7 +21,15 @@ test.each([1, 2, 3])('what a disaster has cost equals a recount after each event
   for (let n = 1; n <= 400; n++) {
     const [ts, key, client] = [n as Ts, pick(KEYS), 'client-1'];
     const keys = [...new Set([key, pick(KEYS)])];
-    const entry = { store: 101, region: 1001, index: n, term: 5, version: 1, request: n, waitedUs: 0 };
+    const entry = {
+      store: 101,
+      region: 1001,
+      index: n,
+      term: 5,
+      version: 1,
+      request: n,
+      waitedUs: 0,
+    } as const;
     const event = pick<TraceEvent>([
       {
         kind: 'txn.committed',

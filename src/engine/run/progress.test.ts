@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -39,7 +40,7 @@ function acked(request: number, ts: number): TraceEvent {
   };
 }
 
-function leads(region: number, store: number): TraceEvent {
+function leads(region: RegionId, store: StoreId): TraceEvent {
   return { kind: 'raft.role-changed', region, store, peer: 1, term: 7, role: 'leader', lead: 1 };
 }
 
@@ -91,7 +92,7 @@ test('a workload without an end never finishes; nor does a run without any', () 
 
 test('operations are counted once for all peers, and apart when a write was in flight', () => {
   const progress = new RunProgress(CASE);
-  const split = (store: number, version: number): TraceEvent => ({
+  const split = (store: StoreId, version: number): TraceEvent => ({
     kind: 'region.updated',
     region: 1,
     store,
@@ -104,10 +105,10 @@ test('operations are counted once for all peers, and apart when a write was in f
     stores: [1, 2, 3],
     index: 9,
   });
-  for (const store of [1, 2, 3]) progress.observe(split(store, 2));
+  for (const store of [1, 2, 3] as const) progress.observe(split(store, 2));
   progress.observe(invoked(1));
-  for (const store of [1, 2, 3]) progress.observe(split(store, 3));
-  for (const store of [1, 2]) {
+  for (const store of [1, 2, 3] as const) progress.observe(split(store, 3));
+  for (const store of [1, 2] as const) {
     progress.observe({
       kind: 'region.merge-committed',
       region: 1,

@@ -1,3 +1,4 @@
+import type { StoreId } from '../../model/ids.ts';
 import type { RehearsalProgress } from '../../model/rehearsal.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -104,7 +105,7 @@ function lowestLimit({ cluster, config }: ScenarioDoc): number {
   return Math.min(config.pd.storeLimitPerMinute, ...storeLimits);
 }
 
-function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
+function isKilledAtOnce(store: StoreId, { commands }: ScenarioDoc): boolean {
   return commands.some(
     (command) => command.at === 0 && command.do === 'kill' && command.process === `store-${store}`,
   );

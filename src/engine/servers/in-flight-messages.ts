@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import type { ConnectionBacklogRow, InFlightMessageRow, MessageIconShape } from '../../model/frame.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
 import { SERVER_TRAITS } from '../../model/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
@@ -97,7 +97,7 @@ export function messageFamilyOf({ from, to, message }: Delivery, world: World): 
 
 function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBatch, world: World): void {
   const baseRow = rowOf(delivery, world);
-  const groups = new Map<number, RegionRaftMessage[]>();
+  const groups = new Map<RegionId, RegionRaftMessage[]>();
   for (const item of batch.items) {
     const group = groups.get(item.region);
     if (group === undefined) groups.set(item.region, [item]);
@@ -185,7 +185,7 @@ export function messageIconShapeOf(message: Message): MessageIconShape {
 }
 
 /** Reduces a Raft batch to its messages for `region`. Any other message, and a batch with none for that Region, is returned unchanged. */
-export function raftBatchPartForRegion(message: Message, region: number): Message {
+export function raftBatchPartForRegion(message: Message, region: RegionId): Message {
   if (message.kind !== 'raft.batch') return message;
   const batch = message as RaftBatch;
   const regionBatch: RaftBatch = { ...batch, items: batch.items.filter((item) => item.region === region) };
@@ -193,15 +193,15 @@ export function raftBatchPartForRegion(message: Message, region: number): Messag
 }
 
 /** The Region that a message concerns; 0 if it concerns none, or several. */
-export function regionOfMessage(message: Message): number {
+export function regionOfMessage(message: Message): RegionId {
   if (message.kind === 'raft.batch') {
     const { items } = message as RaftBatch;
     const first = items[0]?.region ?? 0;
     return items.every((item) => item.region === first) ? first : 0;
   }
   const region = 'region' in message ? message.region : 0;
-  if (typeof region === 'number') return region;
+  if (typeof region === 'number') return region as RegionId;
   return typeof region === 'object' && region !== null && 'id' in region && typeof region.id === 'number'
-    ? region.id
+    ? (region.id as RegionId)
     : 0;
 }

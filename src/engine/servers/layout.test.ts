@@ -1,9 +1,13 @@
 import { expect, test } from 'vitest';
+import { asStoreId } from '../../model/ids.ts';
 import { decodeRawKey } from '../../model/key.ts';
 import { rangesTouch } from '../../model/region.ts';
 import { placeInitialRegions } from './layout.ts';
 
-const NINE = Array.from({ length: 9 }, (_, i) => ({ id: i + 1, az: `az-${Math.floor(i / 3) + 1}` }));
+const NINE = Array.from({ length: 9 }, (_, i) => ({
+  id: asStoreId(i + 1),
+  az: `az-${Math.floor(i / 3) + 1}`,
+}));
 
 test('a hundred Regions on nine stores: no hole, every zone has a replica, leaders and peers balance', () => {
   const splitKeys = Array.from({ length: 99 }, (_, i) => `k${String(i).padStart(3, '0')}`);

@@ -1,4 +1,5 @@
 import { assert } from '../../base/assert.ts';
+import { regionIdAfter } from '../../model/ids.ts';
 import type { ZoneId, PeerId, RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { placeRegion } from '../../model/placement/choose.ts';
@@ -74,7 +75,7 @@ export function placeInitialRegions(spec: LayoutSpec): PlacedRegion[] {
     for (const store of chosenStores) replicaCounts.set(store.id, (replicaCounts.get(store.id) ?? 0) + 1);
     placedRegions.push({
       region: {
-        id: spec.firstRegionId + i,
+        id: regionIdAfter(spec.firstRegionId, i),
         ...range,
         epoch: { confVer: 1, version: 1 },
         peers,

@@ -19,7 +19,7 @@ import {
   possibleStoreIdsOf,
   storeIdsOf,
 } from '../../scenario/document/ids.ts';
-import { storeProcessIn } from '../../model/ids.ts';
+import { storeIdAfter, storeProcessIn } from '../../model/ids.ts';
 
 /** Downstream peer ids start far above upstream ones, so that they are easy to tell apart in a trace. */
 export const FIRST_RECOVERY_PEER: PeerId = 100_001;
@@ -35,7 +35,7 @@ export function upstreamStores({ cluster }: ScenarioDoc): StorePlacement[] {
 
 export function recoveryStores({ cluster }: ScenarioDoc, count: number, zone: ZoneId): StorePlacement[] {
   const first = firstRecoveryStoreOf(cluster);
-  return Array.from({ length: count }, (_, i) => ({ id: first + i, az: zone }));
+  return Array.from({ length: count }, (_, i) => ({ id: storeIdAfter(first, i), az: zone }));
 }
 
 export function addStores(
@@ -108,7 +108,7 @@ export function joinStore(
   world: World,
 ): ProcessId {
   const ids = storeIds(world);
-  const storeId = nextStoreIdOf(scenario.cluster) + ids.length - scenario.cluster.stores.length;
+  const storeId = storeIdAfter(nextStoreIdOf(scenario.cluster), ids.length - scenario.cluster.stores.length);
   const process = storeProcess(storeId, world);
   const builder = new WorldBuilder(scenario, world);
   const rng = builder.chance.fork(`${process}/raft`);

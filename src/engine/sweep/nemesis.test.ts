@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
+import { asStoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { engineOf } from '../testing.ts';
@@ -48,7 +49,7 @@ function injectFaults(rng: Rng, frame: Frame, step: number): Action[] {
       return [{ do: 'mergeRegion', region }];
     case 4:
     case 5:
-      return [{ do: 'transferLeader', region, store: 1 + rng.below(3) }];
+      return [{ do: 'transferLeader', region, store: asStoreId(1 + rng.below(3)) }];
     case 6:
       return down.length < 2 && process !== 'client-1' ? [{ do: 'kill', process }] : [];
     case 7:

@@ -166,7 +166,7 @@ function newestRegions(world: World): RegionTable<{ readonly region: Region }> {
 
 /** A partitioned leader does not know that it has been replaced, so the highest term counts. */
 function leaderOf(region: RegionId, stores: readonly StoreActor[]): { store: StoreId; term: number } {
-  let leader = { store: 0, term: 0 };
+  let leader: { store: StoreId; term: number } = { store: 0, term: 0 };
   for (const store of stores) {
     const replica = store.replica(region);
     if (replica?.isLeader === true && replica.raft.term > leader.term)

@@ -130,7 +130,7 @@ function addLeaders(
   const byId = new Map<RegionId, RegionHistory>(histories.map((history) => [history.id, history]));
   for (let cell = 0; cell < regions.length; cell++) {
     const end = from + (Math.floor(cell / startKeys.length) + 1) * columnUs;
-    leaders[cell] = byId.get(regions[cell] as number)?.leaders.valueAt(end - 1)?.store ?? 0;
+    leaders[cell] = byId.get(regions[cell] as RegionId)?.leaders.valueAt(end - 1)?.store ?? 0;
   }
   for (const { id, bornAt, ranges, leaders: log, end } of histories)
     for (const period of log.periods(grid, end?.at ?? until)) {

@@ -1,5 +1,5 @@
 import type { Action, ActionKind } from '../../model/command.ts';
-import type { ZoneId } from '../../model/ids.ts';
+import type { StoreId, ZoneId } from '../../model/ids.ts';
 import { stopsGracefully } from '../../model/servers.ts';
 import { parseSinkUri } from '../../model/sink-uri.ts';
 import { cdcSystemOf } from '../../scenario/actions/missing-command.ts';
@@ -41,7 +41,7 @@ interface Cluster {
   readonly run: Run;
   /** The processes that an operator can act on: all but the clients and the recovery tools. */
   readonly servers: readonly Process[];
-  readonly stores: readonly { readonly store: number; readonly process: Process }[];
+  readonly stores: readonly { readonly store: StoreId; readonly process: Process }[];
   readonly changefeeds: readonly string[];
   readonly isPossible: (action: Action) => boolean;
 }
@@ -221,7 +221,7 @@ function zonesOf(processes: readonly Process[]): ZoneId[] {
   return [...new Set(processes.filter(({ isPoweredOff }) => !isPoweredOff).map(({ zone }) => zone))];
 }
 
-function lostStoresOf({ run, stores }: Cluster): number[] {
+function lostStoresOf({ run, stores }: Cluster): StoreId[] {
   return stores.flatMap(({ store }) => (storeOf(run.world, store).diskLost ? store : []));
 }
 

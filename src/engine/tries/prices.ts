@@ -1,4 +1,5 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { PD_OPTIONS, pdOptionIn, pdOptionText, type PdOption } from '../../model/settings/pd-options.ts';
 import {
@@ -39,7 +40,7 @@ const DESTRUCTIVE_DDL = ['dropTable', 'truncateTable', 'dropColumn'];
 interface SettingInForce {
   readonly name: StoreOption | PdOption;
   /** The store on which the setting has this value; null for a setting of PD. */
-  readonly store: number | null;
+  readonly store: StoreId | null;
   readonly value: number;
   readonly text: string;
 }
@@ -61,7 +62,7 @@ export function endStateOf(run: Run, { safety, lost, delivery }: Outcome): EndSt
   const stores = storeIds(world);
   const servers = [...world.allProcesses()];
   const pdConfig = { ...scenario.config.pd, ...pd.changedSettings() };
-  const removalOf = (store: number): Price[] => {
+  const removalOf = (store: StoreId): Price[] => {
     if (pd.hasFailed(storeProcess(store, world))) return [{ is: 'given-up', store }];
     return (pd.storeStatus(store)?.state ?? 'Up') === 'Up' ? [] : [{ is: 'deleted', store }];
   };

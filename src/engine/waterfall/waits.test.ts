@@ -16,7 +16,7 @@ const CALL = {
 } as const;
 const PD = { on: 'pd', member: 'pd-1', sentAt: 10, isBackingOff: false } as const;
 const BACKOFF = { ...CALL, store: null };
-const ENTRY = { request: 7, region: 2, store: 1, term: 5, index: 30 };
+const ENTRY = { request: 7, region: 2, store: 1, term: 5, index: 30 } as const;
 const PROPOSED = { kind: 'raw.proposed', ...ENTRY } as const;
 const COMMITTED = { kind: 'raft.committed', region: 2, term: 5, index: 30 } as const;
 

@@ -1,5 +1,5 @@
 import type { Action } from '../../model/command.ts';
-import { captureProcess, type ProcessId } from '../../model/ids.ts';
+import { captureProcess, type ProcessId, type StoreId } from '../../model/ids.ts';
 import { parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
 import { logUniformUs, pick } from '../random-draws.ts';
 import type { FaultInjectionTarget } from './target.ts';
@@ -13,7 +13,7 @@ export interface TemporaryFault {
 
 type Draw = (place: FaultInjectionTarget, lastsUs: number) => TemporaryFault;
 
-const storeProcess = (store: number): ProcessId => `store-${store}`;
+const storeProcess = (store: StoreId): ProcessId => `store-${store}`;
 
 function faults(kind: string, each: readonly Readonly<Record<string, string | number>>[]): TemporaryFault {
   return {

@@ -1,6 +1,7 @@
 import { DDL_OPS } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
-import { captureProcess } from '../../model/ids.ts';
+import { captureProcess, regionIdAfter, storeIdAfter } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
 import { firstBankWorkload, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { logUniformUs, pick } from '../random-draws.ts';
@@ -24,8 +25,9 @@ export function regionOperations({
   const other = victim === leader ? pick(followerStores.length > 0 ? followerStores : stores, rng) : victim;
   const childRegion = nextRegionIdOf(scenario.cluster);
   const regions = [...regionIdsOf(scenario.cluster), childRegion];
-  const neighbourRegion = regions[region === regions[0] ? 1 : regions.indexOf(region) - 1] ?? region - 1;
-  const transfer = (id: number, store: number): Action => ({ do: 'transferLeader', region: id, store });
+  const neighbourRegion =
+    regions[region === regions[0] ? 1 : regions.indexOf(region) - 1] ?? regionIdAfter(region, -1);
+  const transfer = (id: RegionId, store: StoreId): Action => ({ do: 'transferLeader', region: id, store });
   const split: Action = { do: 'splitRegion', region, ...(rng.chance(1, 2) && { key: pick(KEYS, rng) }) };
   const merge: Action = rng.chance(1, 2)
     ? { do: 'mergeRegion', region, target: neighbourRegion }
@@ -53,7 +55,7 @@ function ofStores({ scenario, region, leader }: FaultInjectionTarget): Operation
       { do: 'deleteStore', store: leader },
       { do: 'addStore', az, addressOf: leader },
       { do: 'deleteStore', store: standIn },
-      { do: 'transferLeader', region, store: standIn + 1 },
+      { do: 'transferLeader', region, store: storeIdAfter(standIn, 1) },
     ],
   ];
 }

@@ -51,7 +51,7 @@ export const STORE_ACTIONS = {
       store: STORE,
       state: optional(choiceParam(['on', 'off'], 'on, or off to stop evicting; on when omitted')),
     },
-    says: ({ store, state }) => [state === 'off' ? 'do.let-lead' : 'do.evict-leaders', store],
+    says: ({ store, state }) => (state === 'off' ? ['do.let-lead', store] : ['do.evict-leaders', store]),
     example: 'evictLeader store=2',
     source: `${PD_CTL}/scheduler.go`,
   }),

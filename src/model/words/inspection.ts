@@ -1,4 +1,4 @@
-import type { ClusterName } from '../ids.ts';
+import type { ClusterName, RegionId, StoreId } from '../ids.ts';
 import { serverTraitsOf } from '../servers.ts';
 import type { ProcessKind } from '../servers.ts';
 import type { LockRow } from '../txn.ts';
@@ -248,7 +248,7 @@ export const inspectionWords = {
   'inspect.process': (kind: ProcessKind, cluster: ClusterName, health: string) =>
     `${serverTraitsOf(kind).name}, ${serverTraitsOf(kind).apart === true ? 'outside the TiKV clusters' : `${cluster} cluster`}, ${health}`,
   'inspect.txn-state': (state: keyof typeof TXN_STATES) => TXN_STATES[state],
-  'inspect.txn-lock': (count: number, kind: LockRow['kind'], store: number) =>
+  'inspect.txn-lock': (count: number, kind: LockRow['kind'], store: StoreId) =>
     `${count} ${{ memory: 'in memory', logged: 'in the Raft log', prewritten: 'prewritten' }[kind]}, on store ${store}`,
   'inspect.txn-wait': (holder: string) => `for ${holder}`,
   'inspect.lane': (waiting: number, held: number) =>
@@ -269,10 +269,10 @@ export const inspectionWords = {
     `none: ${table} (table ${id}) was truncated or dropped, so a capture drops the row`,
   'inspect.column': (name: string) => `column ${name}`,
   'inspect.default': (cell: string) => `${cell} (default value, not stored in the row)`,
-  'inspect.region': (start: string, end: string, leader: number) =>
+  'inspect.region': (start: string, end: string, leader: StoreId) =>
     `[${start}, ${end}), ${leader === 0 ? 'no leader' : `leader on store ${leader}`}`,
-  'inspect.peer': (region: number, store: number) => `Region ${region} on store ${store}`,
-  'inspect.peer-on': (peer: number, store: number) => `peer ${peer} on store ${store}`,
+  'inspect.peer': (region: RegionId, store: StoreId) => `Region ${region} on store ${store}`,
+  'inspect.peer-on': (peer: number, store: StoreId) => `peer ${peer} on store ${store}`,
   'inspect.role': (role: string, member: string) => `${role}, ${member}`,
   'inspect.lock': (ts: string, age: string) => `${ts}, held for ${age}`,
   'inspect.vote': (peer: number, term: number) =>
@@ -291,8 +291,8 @@ export const inspectionWords = {
     `match ${match}, next ${next}, ${state}, ${inflight} in flight, ${paused ? 'paused, ' : ''}` +
     `${snapshot > 0 ? `snapshot up to ${snapshot} in flight, ` : ''}${active ? '' : 'not '}recently active`,
   'inspect.from-leader': (why: keyof typeof NO_RELAY) => `from the leader: ${NO_RELAY[why]}`,
-  'inspect.from-relay': (store: number) => `from store ${store}`,
-  'inspect.snapshot-from': (store: number) => `a snapshot from store ${store}`,
+  'inspect.from-relay': (store: StoreId) => `from store ${store}`,
+  'inspect.snapshot-from': (store: StoreId) => `a snapshot from store ${store}`,
   'inspect.entry': (index: number, term: number) => `entry ${index} of term ${term}`,
   'inspect.index-of-term': (index: number, term: number) => `${index} of term ${term}`,
   'inspect.entries': (first: number, last: number, firstTerm: number, lastTerm: number, members: boolean) =>

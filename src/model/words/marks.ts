@@ -1,4 +1,5 @@
 import type { ActionStatement } from '../actions/index.ts';
+import type { RegionId } from '../ids.ts';
 import type { FaultStatement } from './faults.ts';
 import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
@@ -8,7 +9,7 @@ import type { ViolationStatement } from './violations/index.ts';
 export type TimeAxisMarkSentences = {
   'mark.healed': [fault: FaultStatement];
   'mark.drained': [];
-  'mark.outage': [region: number, more: number];
+  'mark.outage': [region: RegionId, more: number];
 };
 
 export type TimeAxisMarkStatement =

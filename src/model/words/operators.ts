@@ -37,7 +37,7 @@ export type RecoverySentences = {
   'recovery.finished': [];
   'recovery.no-store': [];
   'recovery.only-tiflash': [];
-  'recovery.store-alive': [store: number];
+  'recovery.store-alive': [store: StoreId];
   'recovery.no-report': [stores: string];
   'recovery.timed-out': [];
 };

@@ -1,3 +1,4 @@
+import type { StoreId } from '../ids.ts';
 import {
   WHOLE_CLUSTER,
   type Price,
@@ -66,7 +67,7 @@ export const triesWordsEn = {
     `Without intervention, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
   staysShort: (ms: number) =>
     `Without intervention, Regions are still under-replicated after ${formatRoundedMs(ms)}.`,
-  staysOffline: (stores: readonly number[]) =>
+  staysOffline: (stores: readonly StoreId[]) =>
     `Without intervention, ${listed(stores.map((store) => `store ${store}`))} will stay Offline: the scale-in cannot finish.`,
   scaleInEndsWith: (name: string, ms: number) =>
     `With ${name}, the scale-in finishes after ${formatRoundedMs(ms)}.`,
@@ -127,7 +128,7 @@ export const triesWordsEn = {
   lost: (count: number) => `${countWithNoun(count, 'change')} lost`,
   down: (process: string) => `${process} stays down`,
   stopped: (changefeed: string) => `${changefeed} stays stopped`,
-  deleted: (store: number) => `store ${store} is permanently removed`,
+  deleted: (store: StoreId) => `store ${store} is permanently removed`,
   lessLoad: (times: number) =>
     times === 0 ? 'the load is paused' : `the load is reduced to × ${Number(times.toFixed(2))}`,
   diverted: (changefeed: string, to: string | null) =>
@@ -135,8 +136,9 @@ export const triesWordsEn = {
       ? `${changefeed} no longer replicates all of its data`
       : `${changefeed} sends its changes to ${to} instead of the original downstream`,
   dropped: (name: string) => `the data in “${name}” is dropped`,
-  givenUp: (store: number) => `store ${store} is permanently removed, along with any writes that only it had`,
-  evicted: (store: number) => `store ${store} has no leaders until the evict-leader scheduler is removed`,
+  givenUp: (store: StoreId) =>
+    `store ${store} is permanently removed, along with any writes that only it had`,
+  evicted: (store: StoreId) => `store ${store} has no leaders until the evict-leader scheduler is removed`,
   drained: (process: string) => `${process} gets no spans until it is restarted`,
   leaderRule: (zone: string, where: 'in' | 'out') =>
     `leaders stay ${where === 'in' ? 'in' : 'out of'} ${zone}`,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { orThrow } from '../../model/arguments.ts';
+import { asStoreId } from '../../model/ids.ts';
 import { runbookWordsEn } from '../../model/words/runbook.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { aStoreDiesStory as RAW } from '../library/a-store-dies.ts';
@@ -17,7 +18,7 @@ const PASTED: ScenarioDoc = {
       id,
       name: ['us-east-1a', 'Zone 2', 'x; rm -r $HOME'][i] ?? id,
     })),
-    regions: [{ realId: 7, voters: [11, 12, 13], leader: 11, mib: 0, keys: 0 }],
+    regions: [{ realId: 7, voters: [11, 12, 13].map(asStoreId), leader: asStoreId(11), mib: 0, keys: 0 }],
     firstNewIds: { store: 14, region: 1 },
     stores: RAW.cluster.stores.map((each, i) => ({ ...each, realId: 11 + i })),
   },

@@ -12,7 +12,8 @@ import {
   userKeySchema,
   patternSchema,
   nameSchema,
-  numericIdSchema,
+  regionIdSchema,
+  storeIdSchema,
   enumSchema,
   scalarSchema,
   sqlNameSchema,
@@ -94,8 +95,8 @@ const faultParams = v.pipe(
 const VALUES: {
   readonly [V in ParamValueKind]: (param: Param) => v.GenericSchema<unknown, ParamValueTypes[V]>;
 } = {
-  region: () => numericIdSchema,
-  store: () => numericIdSchema,
+  region: () => regionIdSchema,
+  store: () => storeIdSchema,
   process: () => nameSchema,
   az: () => nameSchema,
   name: () => nameSchema,

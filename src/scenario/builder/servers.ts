@@ -1,4 +1,4 @@
-import { type ZoneId, captureProcess } from '../../model/ids.ts';
+import { type StoreId, type ZoneId, captureProcess } from '../../model/ids.ts';
 import { roundTripUs, withDistances } from '../document/distances.ts';
 import type { ClusterSpec, ScenarioDoc, ZoneSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -163,7 +163,7 @@ function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boole
   const formerIds = storeIdsOf(scenario.cluster);
   const keptIds = formerIds.filter((_, i) => !isRemoved(i));
   const newIds = storeIdsOf({ ...scenario.cluster, stores });
-  const idOf = (id: number) => newIds[keptIds.indexOf(id)] ?? null;
+  const idOf = (id: StoreId) => newIds[keptIds.indexOf(id)] ?? null;
   const names = new Map(
     formerIds.map((id) => [`store-${id}`, idOf(id) === null ? null : `store-${idOf(id)}`]),
   );

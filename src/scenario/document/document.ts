@@ -1,6 +1,7 @@
 import type { TableSpec } from '../../model/catalogue.ts';
 import type { Action } from '../../model/command.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { CaptionPicture, SlowMotion } from '../../model/picture.ts';
 import type { Isolation, PlacementRule, RuleGroup } from '../../model/placement/rules.ts';
@@ -204,20 +205,20 @@ export interface StoreSpec {
 /** These fields describe a Region at the start of the run. Replicas are identified by their store IDs. */
 export interface RegionSpec {
   /** The stores that hold the Region's voters. */
-  readonly voters: readonly number[];
+  readonly voters: readonly StoreId[];
   /** The stores that hold the Region's learners. */
-  readonly learners?: readonly number[];
+  readonly learners?: readonly StoreId[];
   /** Replicas that PD believes to be behind, until the leader reports. */
-  readonly pending?: readonly number[];
+  readonly pending?: readonly StoreId[];
   /** The stores whose voters of this Region do not respond, although the stores are up. They recover in a run, but not in a topology comparison. */
-  readonly down?: readonly number[];
+  readonly down?: readonly StoreId[];
   /**
    * The stores of the outgoing voters during a joint consensus change. A run starts with the change finished; a topology comparison requires both
    * majorities.
    */
-  readonly outgoing?: readonly number[];
+  readonly outgoing?: readonly StoreId[];
   /** The store of the voter that campaigns immediately; with 0, all voters wait for their election timeouts. */
-  readonly leader: number;
+  readonly leader: StoreId;
   /** The Region's size in MiB. This data counts in heartbeats and snapshots, but cannot be read. */
   readonly mib: number;
   /** The Region's number of keys, as reported to PD. */
@@ -302,7 +303,7 @@ export interface CaptionSpec {
         /** Which of the matching events the caption waits for; 1 is the first. */
         readonly nth: number;
         /** Only events of this Region match. */
-        readonly region?: number;
+        readonly region?: RegionId;
         /** Only events of this process match, such as `store-1`. */
         readonly process?: string;
         /** Only a change to this Raft role matches. With `raft.role-changed`, `nth` then counts elections. */

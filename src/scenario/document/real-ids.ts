@@ -1,3 +1,4 @@
+import { asRegionId, asStoreId, regionIdAfter, storeIdAfter } from '../../model/ids.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { formatAction } from '../actions/index.ts';
 import { parseAction } from '../actions/parse-action.ts';
@@ -39,7 +40,7 @@ export class RealIdUpgrade {
   ) {
     this.cluster = { ...former, firstNewIds };
     const first = firstRecoveryStoreOf(this.cluster);
-    const downstream = Array.from({ length: former.recovery?.stores ?? 0 }, (_, i) => first + i);
+    const downstream = Array.from({ length: former.recovery?.stores ?? 0 }, (_, i) => storeIdAfter(first, i));
     this.stores = [...possibleStoreIdsOf(this.cluster), ...downstream];
     this.names = new Map(
       this.stores.flatMap((id, i) =>
@@ -51,15 +52,15 @@ export class RealIdUpgrade {
     );
   }
 
-  readonly store = (position: number): StoreId => this.stores[position - 1] ?? position;
+  readonly store = (position: number): StoreId => this.stores[position - 1] ?? asStoreId(position);
 
   readonly region = (position: number): RegionId => {
     const ids = regionIdsOf(this.cluster);
     const downstream = position - firstRecoveryRegionOf(this.former);
-    if (position < 1) return position;
+    if (position < 1) return asRegionId(position);
     if (this.former.recovery !== null && downstream >= 0)
-      return firstRecoveryRegionOf(this.cluster) + downstream;
-    return ids[position - 1] ?? nextRegionIdOf(this.cluster) + position - ids.length - 1;
+      return regionIdAfter(firstRecoveryRegionOf(this.cluster), downstream);
+    return ids[position - 1] ?? regionIdAfter(nextRegionIdOf(this.cluster), position - ids.length - 1);
   };
 
   readonly command = (command: ScenarioCommand): ScenarioCommand =>

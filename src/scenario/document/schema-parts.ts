@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import { formatArgument } from '../../model/arguments.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { filterRuleError } from '../../model/table-filter.ts';
 import { parseDuration } from '../../model/time.ts';
 import { LIMITS } from './limits.ts';
@@ -148,7 +149,9 @@ export const keyBoundarySchema = patternSchema(
 );
 
 /** The schema of a Region or store id. */
-export const numericIdSchema = integerSchema(1, ID_MAX);
+const numericIdSchema = integerSchema(1, ID_MAX);
+export const storeIdSchema = numericIdSchema as v.GenericSchema<unknown, StoreId>;
+export const regionIdSchema = numericIdSchema as v.GenericSchema<unknown, RegionId>;
 
 /** The schema that accepts only one literal value, such as a version. */
 /* @__NO_SIDE_EFFECTS__ */

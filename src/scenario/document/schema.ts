@@ -23,7 +23,8 @@ import {
   userKeySchema,
   listSchema,
   nameSchema,
-  numericIdSchema,
+  regionIdSchema,
+  storeIdSchema,
   enumSchema,
   withDefault,
   scalarSchema,
@@ -100,14 +101,14 @@ const store = strictObjectSchema({
   realId: v.exactOptional(amountSchema),
   isIdAssumed: v.exactOptional(booleanSchema),
 });
-const storeIds = (min: number) => listSchema(numericIdSchema, LIMITS.replicas, min);
+const storeIds = (min: number) => listSchema(storeIdSchema, LIMITS.replicas, min);
 const region = strictObjectSchema({
   voters: storeIds(1),
   learners: v.exactOptional(storeIds(0)),
   pending: v.exactOptional(storeIds(0)),
   down: v.exactOptional(storeIds(0)),
   outgoing: v.exactOptional(storeIds(1)),
-  leader: withDefault(integerSchema(0, ID_MAX), 0),
+  leader: withDefault(integerSchema(0, ID_MAX) as typeof storeIdSchema, 0),
   mib: withDefault(integerSchema(0, LIMITS.regionMib), 0),
   keys: withDefault(amountSchema, 0),
   realId: v.exactOptional(amountSchema),
@@ -229,7 +230,7 @@ const captionSchema = strictObjectSchema({
     strictObjectSchema({
       kind: traceKind,
       nth: withDefault(count, 1),
-      region: v.exactOptional(numericIdSchema),
+      region: v.exactOptional(regionIdSchema),
       process: v.exactOptional(nameSchema),
       role: v.exactOptional(beatRole),
     }),

@@ -1,3 +1,4 @@
+import type { StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { ProcessKind } from '../../model/servers.ts';
@@ -120,7 +121,7 @@ function validateRegions({ cluster }: ScenarioDoc): string | null {
   const { regions, splitKeys, stores } = cluster;
   const known =
     cluster.firstNewIds === undefined ? `from 1 to ${stores.length}` : `of ${storeIdsOf(cluster).join(', ')}`;
-  const specOf = (store: number) => storeSpecOf(cluster, store);
+  const specOf = (store: StoreId) => storeSpecOf(cluster, store);
   if (regions === undefined) return null;
   if (regions.length !== splitKeys.length + 1)
     return expectedError(

@@ -59,7 +59,7 @@ test('the timers that a scenario has change nothing', () => {
 });
 
 test('an imported cluster keeps its own timers', () => {
-  const regions = [{ voters: [1, 2, 3], leader: 1, mib: 1, keys: 1, realId: 7 }];
+  const regions = [{ voters: [1, 2, 3], leader: 1, mib: 1, keys: 1, realId: 7 }] as const;
   const imported = { ...FIRST, cluster: { ...FIRST.cluster, splitKeys: [], regions } };
   expect(timersInUseOf(imported).canSwitch).toBe(false);
   expect(withTimers(imported, 'real')).toBe(imported);

@@ -1,6 +1,6 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import type { ZoneId } from '../../model/ids.ts';
+import type { StoreId, ZoneId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { citiesOf } from '../document/cities.ts';
 import { roundTripUs } from '../document/distances.ts';
@@ -137,7 +137,7 @@ export function failureActionsOf(
 }
 
 /** Counts the Regions of an imported cluster that have no majority of live voters without `store`. */
-function regionsNeeding(layout: ScenarioDoc, store: number): number {
+function regionsNeeding(layout: ScenarioDoc, store: StoreId): number {
   const lostStores = [store, ...deadStoresOf(layout)];
   return (layout.cluster.regions ?? []).filter(
     ({ voters }) => 2 * voters.filter((id) => !lostStores.includes(id)).length <= voters.length,

@@ -1,3 +1,4 @@
+import { storeIdAfter } from '../../model/ids.ts';
 import type { StoreId } from '../../model/ids.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../document/document.ts';
 import { deadStoresOf } from '../document/imported-state.ts';
@@ -24,7 +25,7 @@ export function sampleOfImportedCluster(scenario: ScenarioDoc): {
       added[i] ??= { az: storeSpecOf(scenario.cluster, id)?.az ?? '', down: true };
     const live = voters.filter((id) => !silent.includes(id) && !dead.includes(id));
     return {
-      voters: voters.map((id) => (silent.includes(id) ? firstAdded + silent.indexOf(id) : id)),
+      voters: voters.map((id) => (silent.includes(id) ? storeIdAfter(firstAdded, silent.indexOf(id)) : id)),
       ...(learners && { learners }),
       leader: live.includes(leader) ? leader : (live[0] ?? 0),
       mib: 0,

@@ -1,9 +1,10 @@
+import type { StoreId } from '../../model/ids.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 import { STORY_CONFIG } from './story.ts';
 
 /** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
-const cutLinkToLeader = (store: number): ScenarioCommand => ({
+const cutLinkToLeader = (store: StoreId): ScenarioCommand => ({
   at: atSeconds(0.99),
   do: 'fault',
   id: `from-${store}`,

@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER } from './cdc-cluster.ts';
@@ -7,7 +8,7 @@ const STALL_AT_US = 2 * US_PER_S;
 const HEAL_AT_US = 5 * US_PER_S;
 
 /** Returns commands that stop a store from applying a Region, so that a put of `key` stays in flight there. */
-function stuckWrite(store: number, region: number, key: string): ScenarioCommand[] {
+function stuckWrite(store: StoreId, region: RegionId, key: string): ScenarioCommand[] {
   const id = `slow-apply-${region}`;
   const stallParams = { process: `store-${store}`, lane: 'apply', region };
   return [
@@ -17,7 +18,7 @@ function stuckWrite(store: number, region: number, key: string): ScenarioCommand
   ];
 }
 
-const ledBy = (leader: number) => ({ voters: [1, 2, 3], leader, mib: 0, keys: 0 });
+const ledBy = (leader: StoreId) => ({ voters: [1, 2, 3], leader, mib: 0, keys: 0 }) as const;
 
 export const resolvedTsLockFreeStory = defineStory({
   id: 'rts-lock-free',

@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import type { Story, StoryDefinition } from './story.ts';
@@ -29,8 +30,8 @@ export function atSeconds(seconds: number): number {
 export function stallLane(
   when: number,
   id: string,
-  store: number,
-  region: number,
+  store: StoreId,
+  region: RegionId,
   lane = 'apply',
 ): ScenarioCommand {
   return {
@@ -43,7 +44,7 @@ export function stallLane(
 }
 
 /** Returns a command that stalls a store's disk until the fault `disk-N` is healed. */
-export function stallDisk(when: number, store: number): ScenarioCommand {
+export function stallDisk(when: number, store: StoreId): ScenarioCommand {
   return {
     at: atSeconds(when),
     do: 'fault',

@@ -1,4 +1,5 @@
 import type { SystemConfig } from '../../model/config.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { CaptionSpec, ScenarioCommand } from '../document/document.ts';
 import type { Story, StoryDefinition } from './story.ts';
@@ -25,7 +26,7 @@ export const HLC_CONFIG: SystemConfig = {
   causalTs: { ...TIMESTAMP_STORY_CONFIG.causalTs, generation: 'hlc' },
 };
 
-export function cutFromPd(store: number, at = ms(500)): ScenarioCommand {
+export function cutFromPd(store: StoreId, at = ms(500)): ScenarioCommand {
   const id = `line-${store}`;
   return {
     at,
@@ -36,12 +37,12 @@ export function cutFromPd(store: number, at = ms(500)): ScenarioCommand {
   };
 }
 
-export function healLinkToPd(store: number, at: number): ScenarioCommand {
+export function healLinkToPd(store: StoreId, at: number): ScenarioCommand {
   return { at, do: 'heal', id: `line-${store}` };
 }
 
 /** Returns a command that delays PD's messages to a store. In generation `hlc`, that makes the store's clock lag too. */
-export function slowLinkFromPd(store: number, at = ms(500)): ScenarioCommand {
+export function slowLinkFromPd(store: StoreId, at = ms(500)): ScenarioCommand {
   const params = { from: 'pd-1', to: `store-${store}`, ways: 'one', addUs: ms(1_500) };
   return { at, do: 'fault', id: `late-${store}`, fault: 'slow-link', with: params };
 }

@@ -1,4 +1,5 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { parseRegionId } from '../../model/ids.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { RANGE_MIN_US, type TimeRange } from '../../model/range.ts';
 import type { ChartLineId } from '../../model/series.ts';
@@ -71,7 +72,7 @@ const CHOICES: { readonly [K in keyof DisplayChoices]: Choice<DisplayChoices[K]>
   pinnedLog: {
     usual: null,
     param: 'log',
-    read: (text) => (/^[1-9]\d{0,14}$/.test(text) ? Number(text) : undefined),
+    read: (text) => (/^[1-9]\d{0,14}$/.test(text) ? parseRegionId(text) : undefined),
   },
   reader: { usual: null, param: 'reader', read: readName },
   openZone: { usual: null, param: 'zone', read: readName },

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { asStoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { RawGet, RawWrite, RegionError } from '../tikv/msg.ts';
 import { Bench, MS, region } from '../testing/client-bench.ts';
@@ -55,7 +56,7 @@ describe('a one-off operation', () => {
       [2, 2],
       [4, 3],
     ] as const) {
-      b.refuse(next - 1, 1, { type: 'NotLeader', region: 1, leaderStore: 0 });
+      b.refuse(asStoreId(next - 1), 1, { type: 'NotLeader', region: 1, leaderStore: 0 });
       expect(b.waitMs()).toBe(wait);
       expect(b.requestsTo(next)).toHaveLength(1);
     }

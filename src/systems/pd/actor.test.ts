@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { asRegionId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -22,7 +24,7 @@ import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 
 const KEY_M = encodeRawKey('m');
-const PEERS: Peer[] = [1, 2, 3].map((store) => ({ id: store, storeId: store, role: 'voter' }));
+const PEERS: Peer[] = ([1, 2, 3] as const).map((store) => ({ id: store, storeId: store, role: 'voter' }));
 
 const TICK: PdTimer = { kind: 'pd.tso-tick', leaderTerm: 1 };
 
@@ -34,7 +36,7 @@ function region(
   confVer = 1,
   peers = PEERS,
 ): Region {
-  return { id, startKey, endKey, epoch: { confVer, version }, peers };
+  return { id: asRegionId(id), startKey, endKey, epoch: { confVer, version }, peers };
 }
 
 const LEFT = region(1, '', KEY_M);
@@ -67,12 +69,12 @@ class Bench extends PdBench {
     return (answers[0] as TsoResponse | undefined) ?? null;
   }
 
-  admin(id: number, step: Step): void {
+  admin(id: RegionId, step: Step): void {
     const request: AdminRequest = { kind: 'pd.admin', bytes: 64, region: id, step };
     this.pd.receive('console', request, this.ctx);
   }
 
-  beat(of: Region, leaderStore: number, term = 5): void {
+  beat(of: Region, leaderStore: StoreId, term = 5): void {
     const beat: RegionHeartbeat = {
       kind: 'pd.region-heartbeat',
       bytes: 100,
@@ -90,7 +92,7 @@ class Bench extends PdBench {
     this.pd.receive(`store-${leaderStore}`, beat, this.ctx);
   }
 
-  steps(store: number): OperatorStep[] {
+  steps(store: StoreId): OperatorStep[] {
     return this.ctx.takeSent(`store-${store}`) as OperatorStep[];
   }
 

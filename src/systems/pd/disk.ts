@@ -1,5 +1,5 @@
 import type { PdConfig, PdSchedulerName } from '../../model/config.ts';
-import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { Labels } from '../../model/placement/labels.ts';
 import type { DiskSpec, StoreLimits } from '../../model/placement/store-spec.ts';
 import type { LeaderZone } from '../../model/placement/leader-zones.ts';
@@ -55,7 +55,7 @@ export interface SafePoint {
 /** An immutable record that PD persists. */
 export type PdWork =
   | { readonly kind: 'pd.save-window'; readonly boundMs: number }
-  | { readonly kind: 'pd.save-ids'; readonly regionBound: RegionId; readonly peerBound: number }
+  | { readonly kind: 'pd.save-ids'; readonly regionBound: number; readonly peerBound: number }
   | { readonly kind: 'pd.save-region'; readonly region: Region }
   | { readonly kind: 'pd.save-region-removal'; readonly region: Region }
   | { readonly kind: 'pd.save-store'; readonly record: StoreRecord }
@@ -68,7 +68,7 @@ export class PdDisk {
   /** Upper bound of the timestamp window, ms. */
   savedMs = 0;
   /** The durable bound of Region ids: any id below it may have been allocated. */
-  regionBound: RegionId;
+  regionBound: number;
   /** The durable upper bound of peer ids: any id below it may have been allocated. */
   peerBound: number;
   regions = new RegionTable<{ readonly region: Region }>();
@@ -79,7 +79,7 @@ export class PdDisk {
   /** The cluster's GC safe point. Versions that were overwritten at or before it may have been collected. */
   gcSafePoint = TS_ZERO;
 
-  constructor(firstRegionId: RegionId, firstPeerId: number) {
+  constructor(firstRegionId: number, firstPeerId: number) {
     this.regionBound = firstRegionId;
     this.peerBound = firstPeerId;
   }

@@ -1,9 +1,10 @@
+import { asRegionId } from '../../model/ids.ts';
 import type { PeerId, RegionId } from '../../model/ids.ts';
 
 /** Region ids from `from` up to, but not including, `to`. */
 export interface IdRange {
-  readonly from: RegionId;
-  readonly to: RegionId;
+  readonly from: number;
+  readonly to: number;
 }
 
 /**
@@ -11,9 +12,9 @@ export interface IdRange {
  * starts at that bound. The bound is raised in steps, and the next one is saved once less than half a step of ids is left.
  */
 export class IdAllocator {
-  private nextRegion: RegionId;
+  private nextRegion: number;
   private nextPeer: PeerId;
-  private regionBound: RegionId;
+  private regionBound: number;
   private peerBound: PeerId;
   private saving = false;
   /** The number of Region ids that the last call of `allocate` asked for if it failed, so that the next bound covers them. Otherwise 0. */
@@ -23,7 +24,7 @@ export class IdAllocator {
 
   /** Starts at the bounds found on disk, below which any id may be in use. The `reserved` Region ids are never allocated. */
   constructor(
-    regionBound: RegionId,
+    regionBound: number,
     peerBound: PeerId,
     readonly reserved?: IdRange,
   ) {
@@ -34,7 +35,7 @@ export class IdAllocator {
   }
 
   /** Returns new bounds to save, `step` Region ids ahead, or null if no save is needed now. Call this after every allocation. */
-  wanted(step: number): { readonly regionBound: RegionId; readonly peerBound: PeerId } | null {
+  wanted(step: number): { readonly regionBound: number; readonly peerBound: PeerId } | null {
     const regionsNeeded = Math.max(step / 2, this.shortOfRegions);
     const peersNeeded = Math.max(step / 2, this.shortOfPeers);
     const isRunningLow =
@@ -48,7 +49,7 @@ export class IdAllocator {
     };
   }
 
-  onSaved(regionBound: RegionId, peerBound: PeerId): void {
+  onSaved(regionBound: number, peerBound: PeerId): void {
     this.saving = false;
     this.regionBound = regionBound;
     this.peerBound = peerBound;
@@ -74,7 +75,7 @@ export class IdAllocator {
     for (let i = 0; i < count; i++) {
       const peerIds: PeerId[] = [];
       for (let k = 0; k < replicas; k++) peerIds.push(this.nextPeer++);
-      ids.push({ regionId: this.nextRegion++, peerIds });
+      ids.push({ regionId: asRegionId(this.nextRegion++), peerIds });
     }
     return ids;
   }

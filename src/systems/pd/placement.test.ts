@@ -1,23 +1,24 @@
 import { describe, expect, it } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import type { PeerChanges } from './placement.ts';
 import { planChanges } from './placement.ts';
 
 /** As PD's own builder does it (pd: pkg/schedule/operator/builder_test.go). */
 
-function region(...stores: number[]): Region {
+function region(...stores: StoreId[]): Region {
   const peers = stores.map((store) => ({ id: store * 10, storeId: store, role: 'voter' as const }));
   return { id: 1, startKey: '', endKey: '', epoch: { confVer: 1, version: 1 }, peers };
 }
 
-function steps(of: Region, leader: number, changes: PeerChanges, barred: readonly number[] = []): string[] {
+function steps(of: Region, leader: StoreId, changes: PeerChanges, barred: readonly number[] = []): string[] {
   const plan = planChanges(of, leader, changes, [101, 102], (store) => !barred.includes(store));
   if (plan === null) return ['none'];
   return plan.map((step) => {
     if (step.type === 'change-peer') return `${step.change} ${step.store}`;
     if (step.type === 'transfer-leader') return `transfer to ${step.toStore}`;
     if (step.type !== 'enter-joint') return step.type;
-    const names = (peers: readonly { store: number }[]): string => peers.map(({ store }) => store).join(' ');
+    const names = (peers: readonly { store: StoreId }[]): string => peers.map(({ store }) => store).join(' ');
     return `enter +${names(step.promote)} -${names(step.demote)}`;
   });
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import type { Survivor } from './recovery-plan.ts';
 import { planOf } from './recovery-plan.ts';
@@ -9,10 +10,14 @@ const REGION: Region = {
   startKey: '',
   endKey: '',
   epoch: { confVer: 1, version: 1 },
-  peers: [1, 2, 3, 4, 5, 6, 7].map((id) => ({ id, storeId: id, role: id <= 5 ? 'voter' : 'learner' })),
+  peers: ([1, 2, 3, 4, 5, 6, 7] as const).map((id) => ({
+    id,
+    storeId: id,
+    role: id <= 5 ? 'voter' : 'learner',
+  })),
 };
 
-function survivor(store: number, own: Partial<Survivor> = {}): Survivor {
+function survivor(store: StoreId, own: Partial<Survivor> = {}): Survivor {
   return {
     store,
     peer: store,

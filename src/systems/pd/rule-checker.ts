@@ -1,4 +1,4 @@
-import type { StoreId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { storesToAdd, storesToImprove, storesToReplace } from '../../model/placement/choose.ts';
 import type { RegionFit, RuleFit } from '../../model/placement/fit.ts';
 import { isRuleSatisfied, mayReplaceReplica } from '../../model/placement/fit.ts';
@@ -114,17 +114,15 @@ function removing({ row, info }: Check, from: StoreId, step: Order, statement: P
 
 function remove(check: Check, member: Member): Advice {
   const { store } = member;
-  return removing(check, store, { type: 'remove-peer', store }, [
-    removalOf(member),
-    check.row.region.id,
-    store,
-  ]);
+  return removing(check, store, { type: 'remove-peer', store }, removalOf(member, check.row.region.id));
 }
 
-function removalOf({ role, state, leaving }: Member) {
-  if (role === 'learner') return 'operator.remove-orphaned-learner';
-  if (state === 'down') return 'operator.remove-down-replica';
-  return leaving ? 'operator.remove-offline-replica' : 'operator.remove-extra-replica';
+function removalOf({ store, role, state, leaving }: Member, region: RegionId): Proposal['says'] {
+  if (role === 'learner') return ['operator.remove-orphaned-learner', region, store];
+  if (state === 'down') return ['operator.remove-down-replica', region, store];
+  return leaving
+    ? ['operator.remove-offline-replica', region, store]
+    : ['operator.remove-extra-replica', region, store];
 }
 
 function promote(row: RegionRow, { store, peer, pending }: Member): Advice {
@@ -186,10 +184,12 @@ function checkLost(check: Check, own: RuleFit<Member>): Advice | null {
     own.replicas.find(({ leaving }) => leaving);
   if (replicaToReplace === undefined) return null;
   const from = replicaToReplace.store;
-  const statementKey =
-    replicaToReplace === down ? 'operator.replace-down-replica' : 'operator.replace-offline-replica';
+  const says = (to: StoreId): Proposal['says'] =>
+    replicaToReplace === down
+      ? ['operator.replace-down-replica', row.region.id, from, to]
+      : ['operator.replace-offline-replica', row.region.id, from, to];
   return onBest(check, storesToReplace(own, replicaToReplace, stores), ({ store: to }) =>
-    removing(check, from, { type: 'move-peer', from, to }, [statementKey, row.region.id, from, to]),
+    removing(check, from, { type: 'move-peer', from, to }, says(to)),
   );
 }
 

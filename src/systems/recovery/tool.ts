@@ -168,7 +168,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   protected call(keys: readonly string[], body: Message, context: CaptureContext): void {
     this.txn = null;
     this.batch.request = requestNumber(context);
-    const spec = { encodedKey: keys[0] ?? '', keys, body, readOnly: false, tag: 0, pinned: 0 };
+    const spec = { encodedKey: keys[0] ?? '', keys, body, readOnly: false, tag: 0, pinned: 0 } as const;
     this.tikv.call(this.batch, spec, this.host(context), context.ctx);
   }
 

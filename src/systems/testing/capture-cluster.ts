@@ -1,7 +1,8 @@
 import { AssertionError } from '../../base/assert.ts';
 import type { RuleSet, SystemConfig } from '../../model/config.ts';
+import { asRegionId } from '../../model/ids.ts';
 import type { ProcessKind } from '../../model/servers.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
@@ -72,11 +73,11 @@ export const ALL_RULES_ON: RuleSet = { off: [] };
 
 /** A scripted PD that answers requests for Regions, timestamps and safe points. */
 export class ScriptedPd implements Actor {
-  routes: { region: Region; leaderStore: number }[] = [];
+  routes: { region: Region; leaderStore: StoreId }[] = [];
   safePoints: Ts[] = [];
   /** The GC safe point. A request for a lower service safe point is refused. */
   collected = TS_ZERO;
-  constructor(private readonly stores: readonly { store: number; process: ProcessId }[]) {}
+  constructor(private readonly stores: readonly { store: StoreId; process: ProcessId }[]) {}
 
   start(): void {}
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
@@ -322,13 +323,13 @@ export function captureOf(world: World, process: ProcessId): CaptureActor {
 export function regionsBetween(
   boundaries: readonly string[],
   firstId: number,
-  leaderStore: number,
-): { region: Region; leaderStore: number }[] {
+  leaderStore: StoreId,
+): { region: Region; leaderStore: StoreId }[] {
   const keys = ['', ...boundaries.map(encodeRawKey), ''];
   return keys.slice(1).map((endKey, i) => ({
     leaderStore,
     region: {
-      id: firstId + i,
+      id: asRegionId(firstId + i),
       startKey: keys[i] ?? '',
       endKey,
       epoch: { confVer: 1, version: 1 },

@@ -1,3 +1,5 @@
+import { asRegionId, parseStoreId } from '../../model/ids.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import { settingValues } from '../../model/settings/index.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -14,11 +16,11 @@ const CONFIG = {
   client: { rpcTimeoutUs: 4_000_000, backoffBaseUs: 2_000, backoffCapUs: 500_000, backoffRate: 1 },
   txn: settingValues('real').txn,
 };
-const PEERS: Peer[] = [1, 2, 3].map((store) => ({ id: store, storeId: store, role: 'voter' }));
+const PEERS: Peer[] = ([1, 2, 3] as const).map((store) => ({ id: store, storeId: store, role: 'voter' }));
 export const MS = 1_000;
 
 export function region(id: number, startKey = '', endKey = '', version = 1): Region {
-  return { id, startKey, endKey, epoch: { confVer: 1, version }, peers: PEERS };
+  return { id: asRegionId(id), startKey, endKey, epoch: { confVer: 1, version }, peers: PEERS };
 }
 
 /** A client for which the test plays the cluster. */
@@ -26,7 +28,7 @@ export class Bench {
   ctx = new FakeContext('client-1');
   client: ClientActor;
   private readonly newest = new Map<number, number>();
-  routes: { region: Region; leaderStore: number }[] = [{ region: region(1), leaderStore: 1 }];
+  routes: { region: Region; leaderStore: StoreId }[] = [{ region: region(1), leaderStore: 1 }];
 
   constructor(workloads: readonly WorkloadSpec[] = []) {
     this.client = new ClientActor({
@@ -64,18 +66,21 @@ export class Bench {
   }
 
   /** Removes and returns the requests that were sent to a store. */
-  requestsTo(store: number): (RawWrite | RawGet)[] {
+  requestsTo(store: StoreId): (RawWrite | RawGet)[] {
     this.recordCalls();
     return this.ctx.takeSent(`store-${store}`) as (RawWrite | RawGet)[];
   }
 
   /** Removes and returns the oldest request to any store, with that store's id. Returns null if there is none. */
-  sent(): { store: number; request: RawWrite | RawGet } | null {
+  sent(): { store: StoreId; request: RawWrite | RawGet } | null {
     this.recordCalls();
     const index = this.ctx.sent.findIndex((entry) => entry.to !== 'pd-1');
     const [entry] = index < 0 ? [] : this.ctx.sent.splice(index, 1);
     if (entry === undefined) return null;
-    return { store: Number(entry.to.slice('store-'.length)), request: entry.message as RawWrite | RawGet };
+    return {
+      store: parseStoreId(entry.to.slice('store-'.length)),
+      request: entry.message as RawWrite | RawGet,
+    };
   }
 
   /** Returns the `call` id that the client sent in the newest TiKV request for the operation `request`, or -1 if it sent none. */
@@ -103,7 +108,7 @@ export class Bench {
     }
   }
 
-  refuse(store: number, request: number, error: RegionError): void {
+  refuse(store: StoreId, request: number, error: RegionError): void {
     this.client.receive(
       `store-${store}`,
       this.message({ kind: 'raw.write-response', request, call: this.callOf(request), ts: 0 as Ts, error }),
@@ -111,7 +116,7 @@ export class Bench {
     );
   }
 
-  ack(store: number, request: RawWrite | RawGet, ts: number, value: string | null = null): void {
+  ack(store: StoreId, request: RawWrite | RawGet, ts: number, value: string | null = null): void {
     const kind = request.kind === 'raw.get' ? 'raw.get-response' : 'raw.write-response';
     this.client.receive(
       `store-${store}`,

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
+import { asRegionId } from '../../model/ids.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { encodeRawKey, describeBoundary } from '../../model/key.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import { rangeContains } from '../../model/region.ts';
@@ -39,9 +41,9 @@ const CONFIG = configWith({
     ...PD_QUIET,
   },
 });
-const PEERS: Peer[] = [1, 2].map((store) => ({ id: store, storeId: store, role: 'voter' }));
+const PEERS: Peer[] = ([1, 2] as const).map((store) => ({ id: store, storeId: store, role: 'voter' }));
 const REGIONS: Region[] = ['', 'f', 'm', 't'].map((start, i, all) => ({
-  id: i + 1,
+  id: asRegionId(i + 1),
   startKey: start === '' ? '' : encodeRawKey(start),
   endKey: i === 3 ? '' : encodeRawKey(all[i + 1] ?? ''),
   epoch: { confVer: 1, version: 1 },
@@ -53,9 +55,9 @@ class PlainStore implements Actor {
   data = new Map<string, string | null>();
   rng = Rng.fromSeed(5);
   lastTs = 0;
-  private readonly store: number;
+  private readonly store: StoreId;
 
-  constructor(store: number) {
+  constructor(store: StoreId) {
     this.store = store;
   }
 
@@ -176,7 +178,7 @@ function build(): { world: World; finished: EventOf<'workload.finished'>[] } {
   });
   const base = { cluster: 'upstream' as const, clockOffsetUs: 0 };
   world.addProcess({ ...base, id: 'pd-1', kind: 'pd', zone: 'az-1', actor: pd });
-  for (const store of [1, 2]) {
+  for (const store of [1, 2] as const) {
     world.addProcess({
       ...base,
       id: `store-${store}`,
@@ -201,7 +203,7 @@ function client(world: World): ClientActor {
 
 function storedValues(world: World): Map<string, string | null> {
   const all = new Map<string, string | null>();
-  for (const store of [1, 2]) {
+  for (const store of [1, 2] as const) {
     const { actor } = world.process(`store-${store}`);
     if (actor instanceof PlainStore) for (const [key, value] of actor.data) all.set(key, value);
   }

@@ -1,6 +1,6 @@
 import { createChecks } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcRegister, CdcResolved, CdcRow } from '../tikv/msg.ts';
@@ -73,8 +73,8 @@ export function clusterWithListener(options: MiniOptions): {
 /** Subscribes the listener to a whole Region, with the Region epoch that `store` knows. */
 export function subscribe(
   c: MiniCluster,
-  store: number,
-  region: number,
+  store: StoreId,
+  region: RegionId,
   requestId: number,
   checkpointTs = 0 as Ts,
 ): void {

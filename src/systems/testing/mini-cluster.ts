@@ -1,6 +1,8 @@
 import { Rng } from '../../base/rng.ts';
 import { StringPool } from '../../base/string-pool.ts';
 import type { SystemConfig } from '../../model/config.ts';
+import { asRegionId, asStoreId, parseStoreId } from '../../model/ids.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -147,7 +149,8 @@ export class MiniCluster {
       firstRegionId: 100,
       firstPeerId: 1000,
     });
-    const leader = (region: Region): number => ((region.id - 1) % (options.replicas ?? count)) + 1;
+    const leader = (region: Region): StoreId =>
+      asStoreId(((region.id - 1) % (options.replicas ?? count)) + 1);
     pd.bootstrap(regions, regions.map(leader));
     this.world.addProcess({
       id: 'pd-1',
@@ -157,13 +160,13 @@ export class MiniCluster {
       actor: pd,
       clockOffsetUs: 0,
     });
-    const storeProcesses = new Map<number, string>();
+    const storeProcesses = new Map<StoreId, string>();
     const strings = new StringPool();
-    for (let id = 1; id <= count; id++) storeProcesses.set(id, `store-${id}`);
+    for (let id = 1; id <= count; id++) storeProcesses.set(asStoreId(id), `store-${id}`);
     for (let id = 1; id <= count; id++) {
       const actor = new StoreActor({
         process: `store-${id}`,
-        storeId: id,
+        storeId: asStoreId(id),
         cluster: 'upstream',
         zone: `az-${id}`,
         config,
@@ -206,12 +209,12 @@ export class MiniCluster {
     this.world.runUntil(this.world.now + Math.round(seconds * 1_000_000), Infinity);
   }
 
-  admin(region: number, step: Step | Order): void {
+  admin(region: RegionId, step: Step | Order): void {
     this.world.external(() => this.adminNow(region, step));
   }
 
   /** Sends an admin request to PD. Unlike the method `admin`, it must be called from within `world.external`. */
-  adminNow(region: number, step: Step | Order): void {
+  adminNow(region: RegionId, step: Step | Order): void {
     const request: AdminRequest = { kind: 'pd.admin', bytes: 64, region, step };
     this.world.inject('pd-1', request);
   }
@@ -221,14 +224,14 @@ export class MiniCluster {
   }
 
   /** Returns the store that has a Region's leader, or 0 if there is none. */
-  leaderOf(region: number): number {
-    let leaderStore = 0;
+  leaderOf(region: RegionId): StoreId {
+    let leaderStore: StoreId = 0;
     let term = 0;
     for (const process of this.world.allProcesses()) {
       if (process.kind !== 'store' || process.health !== 'up') continue;
       for (const replica of (process.actor as StoreActor).status(this.world.now).regions) {
         if (replica.region.id === region && replica.leader && replica.term > term) {
-          leaderStore = Number(process.id.slice('store-'.length));
+          leaderStore = parseStoreId(process.id.slice('store-'.length));
           term = replica.term;
         }
       }
@@ -236,7 +239,7 @@ export class MiniCluster {
     return leaderStore;
   }
 
-  regionOn(store: number, region: number): Region | null {
+  regionOn(store: StoreId, region: RegionId): Region | null {
     return (
       this.store(store)
         .status(this.world.now)
@@ -252,13 +255,13 @@ export class MiniCluster {
 function bootstrapRegions(stores: number, splitKeys: readonly string[]): Region[] {
   const bounds = ['', ...splitKeys.map(encodeRawKey), ''];
   return bounds.slice(0, -1).map((startKey, i) => ({
-    id: i + 1,
+    id: asRegionId(i + 1),
     startKey,
     endKey: bounds[i + 1] ?? '',
     epoch: { confVer: 1, version: 1 },
     peers: Array.from({ length: stores }, (_, j) => ({
       id: i * stores + j + 1,
-      storeId: j + 1,
+      storeId: asStoreId(j + 1),
       role: 'voter' as const,
     })),
   }));

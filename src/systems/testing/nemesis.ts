@@ -1,6 +1,7 @@
 import { Rng } from '../../base/rng.ts';
 import { createChecks } from '../../checks/index.ts';
 import type { Check, Violation } from '../../checks/index.ts';
+import { asStoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';
 import type { Order } from '../pd/msg.ts';
 import { counter, MiniCluster } from './mini-cluster.ts';
@@ -49,7 +50,7 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
         const target = regions.find((r) => r.startKey === region.endKey && region.endKey !== '');
         if (target !== undefined) cluster.adminNow(region.id, { type: 'merge', target });
       } else if (diceRoll < 7 && region !== undefined) {
-        cluster.adminNow(region.id, { type: 'transfer-leader', toStore: 1 + rng.below(stores) });
+        cluster.adminNow(region.id, { type: 'transfer-leader', toStore: asStoreId(1 + rng.below(stores)) });
       } else if (diceRoll === 7) {
         if (downProcesses.has(store)) {
           world.restart(store);
@@ -81,7 +82,7 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
 /** Returns a random replica change: a move or an addition to a store without a replica, or a removal if every store has one. */
 function changeOfPeers(region: Region, stores: number, rng: Rng): Order | null {
   const usedStores = region.peers.map((peer) => peer.storeId);
-  const freeStores = Array.from({ length: stores }, (_, i) => i + 1).filter(
+  const freeStores = Array.from({ length: stores }, (_, i) => asStoreId(i + 1)).filter(
     (store) => !usedStores.includes(store),
   );
   const from = usedStores[rng.below(usedStores.length)];

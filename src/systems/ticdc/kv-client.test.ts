@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { asRegionId } from '../../model/ids.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
 import { composeTs, TS_ZERO, type Ts } from '../../model/ts.ts';
@@ -19,7 +21,7 @@ interface Route {
   readonly from: string;
   readonly to: string;
   readonly version: number;
-  readonly leader: number;
+  readonly leader: StoreId;
 }
 
 class ClientBench {
@@ -50,7 +52,7 @@ class ClientBench {
           .map((route) => ({ region: regionOf(route), leaderStore: route.leader }))
           .filter(({ region }) => region.endKey === '' || region.endKey > ask.startKey)
           .filter(({ region }) => ask.endKey === '' || region.startKey < ask.endKey),
-        stores: [1, 2, 3].map((store) => ({ store, process: `store-${store}` })),
+        stores: ([1, 2, 3] as const).map((store) => ({ store, process: `store-${store}` })),
       };
       this.client.onScanRegions(answer, this.context);
     }
@@ -98,7 +100,7 @@ class ClientBench {
 
 function regionOf({ id, from, to, version }: Route): Region {
   return {
-    id,
+    id: asRegionId(id),
     epoch: { confVer: 1, version },
     peers: [],
     startKey: from === '' ? '' : encodeRawKey(from),

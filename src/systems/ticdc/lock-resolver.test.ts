@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { asStoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
 import { composeTs, TS_ZERO, type Ts } from '../../model/ts.ts';
@@ -29,14 +30,14 @@ const LEFT: Region = {
   startKey: '',
   endKey: CUT,
   epoch: EPOCH,
-  peers: [1, 2].map((storeId) => ({ id: storeId, storeId, role: 'voter' as const })),
+  peers: ([1, 2] as const).map((storeId) => ({ id: storeId, storeId, role: 'voter' as const })),
 };
 const RIGHT: Region = {
   id: 2,
   startKey: CUT,
   endKey: '',
   epoch: EPOCH,
-  peers: [1, 2].map((storeId) => ({ id: storeId, storeId, role: 'voter' as const })),
+  peers: ([1, 2] as const).map((storeId) => ({ id: storeId, storeId, role: 'voter' as const })),
 };
 
 type Request = (KvScanLock | TxnCommandMessage) & { readonly to: string };
@@ -156,7 +157,7 @@ function subscriptionOf(region: Region, requestId: number): Subscription {
   const range = { startKey: region.startKey, endKey: region.endKey };
   return {
     requestId,
-    task: { region, leaderStore: region.id, range },
+    task: { region, leaderStore: asStoreId(region.id), range },
     lock: { ...range, region: region.id, version: 1 },
     process: `store-${region.id}`,
     sinceUs: 0,

@@ -241,7 +241,13 @@ export class LockResolver {
     const request = context.ids.next();
     const pendingRequest = { index, request, deadlineUs: Infinity, undetermined: false, calls: [], ...about };
     this.requests.set(index, pendingRequest);
-    const spec = { encodedKey, body: { bytes: REQUEST_BYTES, ...body }, readOnly: true, tag: 0, pinned: 0 };
+    const spec = {
+      encodedKey,
+      body: { bytes: REQUEST_BYTES, ...body },
+      readOnly: true,
+      tag: 0,
+      pinned: 0,
+    } as const;
     must(this.tikv, 'client').call(pendingRequest, spec, this.host([], context), context.ctx);
   }
 

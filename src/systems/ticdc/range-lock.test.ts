@@ -1,11 +1,13 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { asRegionId } from '../../model/ids.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import { RangeLock, type LockedRange } from './range-lock.ts';
 
 const SPAN = { startKey: 'a', endKey: 'z' };
 
-function range(region: number, version: number, startKey: string, endKey: string): LockedRange {
+function range(region: RegionId, version: number, startKey: string, endKey: string): LockedRange {
   return { region, version, startKey, endKey };
 }
 
@@ -76,7 +78,7 @@ describe('the range lock', () => {
         for (const [region, version, a, b, release] of steps) {
           const [first] = lock.heldRanges;
           if (release && first !== undefined) lock.unlock(first, 9 as Ts);
-          else if (a < b) lock.tryLock(range(region, version, a, b), true);
+          else if (a < b) lock.tryLock(range(asRegionId(region), version, a, b), true);
           const sorted = [...lock.heldRanges].sort((x, y) => (x.startKey < y.startKey ? -1 : 1));
           for (let i = 1; i < sorted.length; i++) {
             expect((sorted[i - 1] as LockedRange).endKey <= (sorted[i] as LockedRange).startKey).toBe(true);

@@ -1,3 +1,4 @@
+import type { StoreId } from '../../model/ids.ts';
 import { sameEpoch } from '../../model/region.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
 import type { RegionError } from '../tikv/msg.ts';
@@ -47,7 +48,7 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
   }
 }
 
-function onNotLeader(call: Call, hint: number, routes: Routes): Backoff | null {
+function onNotLeader(call: Call, hint: StoreId, routes: Routes): Backoff | null {
   if (hint !== 0 && hint !== call.store && routes.setLeader(call.region, hint)) {
     // The hinted leader is unreachable: either the followers have not noticed its failure yet, or only this client is cut off from it.
     if (!routes.stores.isReachable(hint)) return 'regionScheduling';

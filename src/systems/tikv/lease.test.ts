@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { MiniCluster, TEST_CONFIG } from '../testing/mini-cluster.ts';
 import { checkedCluster } from '../testing/watched.ts';
 import type { RawGet } from './msg.ts';
@@ -20,7 +21,7 @@ test('a leader renews its lease though nobody reads or writes, until it sleeps',
 });
 
 /** Returns the `stores` that would now serve a read of Region 1 under their lease. The reads go to a copy of the world. */
-function readingAlone(c: MiniCluster, stores: readonly number[]): number[] {
+function readingAlone(c: MiniCluster, stores: readonly StoreId[]): number[] {
   const copy = c.world.clone();
   const alone: number[] = [];
   copy.onRecord = ({ event }) => {
@@ -96,7 +97,7 @@ function holdersWithin(c: MiniCluster, seconds: number): number[] {
   const holders: number[] = [];
   const until = c.world.now + seconds * 1_000_000;
   while (c.world.now < until) {
-    const up = [1, 2, 3].filter((store) => c.world.process(`store-${store}`).health === 'up');
+    const up = ([1, 2, 3] as const).filter((store) => c.world.process(`store-${store}`).health === 'up');
     const shown = up.filter((store) => showsLease(c, store));
     expect(shown, `at ${c.world.now} µs`).toEqual(readingAlone(c, up));
     const [holder = 0] = shown;

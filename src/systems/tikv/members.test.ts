@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest';
 import { createChecks } from '../../checks/index.ts';
 import type { Violation } from '../../checks/index.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { isInJointConsensus } from '../../model/region.ts';
 import type { Region } from '../../model/region.ts';
 import type { EventOf } from '../../model/trace.ts';
@@ -280,7 +281,7 @@ describe('a leader that shall hand over', () => {
   it('may have been elected just now', () => {
     const config = { ...TEST_CONFIG, raft: { ...TEST_CONFIG.raft, rejectTransferUs: 3_000_000 } };
     const { c } = start({ config });
-    for (const store of [2, 1, 3]) {
+    for (const store of [2, 1, 3] as const) {
       c.admin(1, { type: 'transfer-leader', toStore: store });
       c.run(0.03);
       expect(c.leaderOf(1)).toBe(store);
@@ -304,14 +305,14 @@ describe('a leader that shall hand over', () => {
 });
 
 describe('a Region where nothing happens', () => {
-  const asleep = (c: MiniCluster, store: number): boolean =>
+  const asleep = (c: MiniCluster, store: StoreId): boolean =>
     c
       .store(store)
       .status(c.world.now)
       .peers.some((p) => p.region === 1 && p.note === 'hibernated');
   const quiet = (): MiniCluster => {
     const c = new MiniCluster({ config: HIBERNATING });
-    until(c, () => [1, 2, 3].every((store) => asleep(c, store)), 10);
+    until(c, () => ([1, 2, 3] as const).every((store) => asleep(c, store)), 10);
     return c;
   };
   const commit = (c: MiniCluster): number => c.store(1).detail(1, 1, 0, c.world.now)?.status.commit ?? 0;
@@ -320,7 +321,7 @@ describe('a Region where nothing happens', () => {
     const c = quiet();
     const before = c.store(2).detail(1, 1, 0, c.world.now)?.status.electionElapsed;
     c.run(10);
-    expect([1, 2, 3].map((store) => asleep(c, store))).toEqual([true, true, true]);
+    expect(([1, 2, 3] as const).map((store) => asleep(c, store))).toEqual([true, true, true]);
     expect(c.store(2).detail(1, 1, 0, c.world.now)?.status.electionElapsed).toBe(before);
     expect(c.leaderOf(1)).toBe(1);
   });

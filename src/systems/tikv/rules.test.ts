@@ -22,7 +22,7 @@ function violated(off: readonly string[], seed: number): string[] {
     ]);
   });
   c.run(1.8);
-  for (const store of [3, 1, 3, 1]) {
+  for (const store of [3, 1, 3, 1] as const) {
     c.admin(1, { type: 'transfer-leader', toStore: store });
     c.run(0.3);
   }

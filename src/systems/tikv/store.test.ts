@@ -1,6 +1,7 @@
 // @module-tag long
 
 import { describe, expect, it } from 'vitest';
+import { asRegionId } from '../../model/ids.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { bank, counter, MiniCluster, TEST_CONFIG } from '../testing/mini-cluster.ts';
 
@@ -8,7 +9,7 @@ describe('a store', () => {
   it('elects one leader for each Region where it was told to campaign', () => {
     const c = new MiniCluster({ splitKeys: ['h', 'q'] });
     c.run(1);
-    expect([1, 2, 3].map((r) => c.leaderOf(r))).toEqual([1, 2, 3]);
+    expect(([1, 2, 3] as const).map((r) => c.leaderOf(r))).toEqual([1, 2, 3]);
   });
 
   it('carries a counter workload to its end, with every write acknowledged', () => {
@@ -24,11 +25,11 @@ describe('a store', () => {
     c.run(1.6);
     c.admin(1, { type: 'split', splitKeys: [encodeRawKey('m')] });
     c.run(5);
-    for (const store of [1, 2, 3]) {
+    for (const store of [1, 2, 3] as const) {
       expect(c.regionOn(store, 1)?.startKey).toBe(encodeRawKey('m'));
-      expect(c.regionOn(store, 100)?.endKey).toBe(encodeRawKey('m'));
+      expect(c.regionOn(store, asRegionId(100))?.endKey).toBe(encodeRawKey('m'));
     }
-    expect(c.leaderOf(100)).toBe(1);
+    expect(c.leaderOf(asRegionId(100))).toBe(1);
     expect(c.count('workload.finished')).toBe(1);
   });
 
@@ -83,7 +84,7 @@ describe('a store', () => {
     expect(target).not.toBeNull();
     if (target !== null) c.admin(1, { type: 'merge', target });
     c.run(6);
-    for (const store of [1, 2, 3]) {
+    for (const store of [1, 2, 3] as const) {
       expect(c.regionOn(store, 1)).toBeNull();
       expect(c.regionOn(store, 2)?.startKey).toBe('');
       expect(c.regionOn(store, 2)?.epoch.version).toBe(3);

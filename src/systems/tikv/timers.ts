@@ -1,3 +1,4 @@
+import type { RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { hasQuorum, isVoter, rangeContains } from '../../model/region.ts';
 import type { TimerRow } from '../../model/waits.ts';
@@ -84,7 +85,10 @@ function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
 }
 
 /** Returns the transaction lock on a key if this store leads the key's Region, else null. */
-export function lockIfLeader(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
+export function lockIfLeader(
+  s: Store,
+  key: string,
+): { readonly region: RegionId; readonly lock: Lock } | null {
   const encodedKey = encodeRawKey(key);
   const appliedLock = lockOf(s.engine, encodedKey);
   for (const { isLeader, region, memoryLocks } of s.peers.values()) {

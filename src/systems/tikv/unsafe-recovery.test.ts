@@ -16,7 +16,7 @@ it('two of five voters go on without the others, and both know it from the log',
   c.world.external(() => c.world.inject('pd-1', order));
   c.run(6);
   expect([4, 5]).toContain(c.leaderOf(1));
-  const roles = [4, 5].map((store) =>
+  const roles = ([4, 5] as const).map((store) =>
     c.regionOn(store, 1)?.peers.map(({ storeId, role }) => `${storeId} ${role}`),
   );
   expect(roles[0]).toEqual(roles[1]);

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { asRegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Region } from '../../model/region.ts';
 import type { OperatorStep } from '../pd/msg.ts';
@@ -14,14 +15,15 @@ function quiet(splitKeys: readonly string[] = []): MiniCluster {
 }
 
 /** Region 1 as each store has applied it. */
-const everywhere = (c: MiniCluster): (Region | null)[] => [1, 2, 3].map((store) => c.regionOn(store, 1));
+const everywhere = (c: MiniCluster): (Region | null)[] =>
+  ([1, 2, 3] as const).map((store) => c.regionOn(store, 1));
 
 test('a Region that nobody writes to is split on all stores at once, and the new one has a leader', () => {
   const c = quiet();
   c.admin(1, { type: 'split', splitKeys: [encodeRawKey('m')] });
   c.run(AT_ONCE_S);
   expect(everywhere(c).map((region) => region?.epoch.version)).toEqual([2, 2, 2]);
-  expect(c.leaderOf(100)).toBe(1);
+  expect(c.leaderOf(asRegionId(100))).toBe(1);
 });
 
 test('so is a change of its peers', () => {
@@ -48,7 +50,7 @@ test('a new Region has a leader at once though the old leader hands over before 
     c.world.beginFault('f', [{ type: 'lane-stalled', process: 'store-1', lane: 'apply', tag: 'region:1' }]),
   );
   c.admin(1, { type: 'split', splitKeys: [encodeRawKey('m')] });
-  while (c.regionOn(2, 100) === null) c.run(0.0005);
+  while (c.regionOn(2, asRegionId(100)) === null) c.run(0.0005);
   // PD itself would wait for the end of the split.
   const order: OperatorStep = {
     kind: 'pd.operator-step',
@@ -60,5 +62,5 @@ test('a new Region has a leader at once though the old leader hands over before 
   };
   c.world.external(() => c.world.inject('store-1', order));
   c.run(AT_ONCE_S);
-  expect([c.leaderOf(1), c.leaderOf(100)]).toEqual([2, 2]);
+  expect([c.leaderOf(1), c.leaderOf(asRegionId(100))]).toEqual([2, 2]);
 });

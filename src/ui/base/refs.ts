@@ -1,4 +1,5 @@
 import type { InFlightMessageRow, Frame } from '../../model/frame.ts';
+import { parseRegionId, parseStoreId } from '../../model/ids.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { TrackId } from '../../model/tracks.ts';
@@ -44,12 +45,12 @@ export function changefeedOfRef(ref: EntityRef, frame: Pick<Frame, 'targets'> | 
 /** The Region a reference is about, null for other things. */
 export function regionOfRef(ref: EntityRef | null): RegionId | null {
   const match = /^(?:region:(\d+)|peer:(\d+)@\d+)$/.exec(ref ?? '');
-  return match === null ? null : Number(match[1] ?? match[2]);
+  return match === null ? null : parseRegionId(match[1] ?? match[2] ?? '');
 }
 
 export function storeOfRef(ref: EntityRef | null): StoreId | null {
   const match = /^(?:store:(\d+)|peer:\d+@(\d+))$/.exec(ref ?? '');
-  return match === null ? null : Number(match[1] ?? match[2]);
+  return match === null ? null : parseStoreId(match[1] ?? match[2] ?? '');
 }
 
 /** The process a reference is about (a store's own process for `store:2`), null for others. */

@@ -1,3 +1,4 @@
+import { parseStoreId } from '../../model/ids.ts';
 import type { ProcessId, StoreId } from '../../model/ids.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { sentenceCase } from '../strings/format.ts';
@@ -15,5 +16,5 @@ export function capitaliseWithServerNames(words: string): string {
 
 /** Returns the store id of a process; 0 if the process is not a store of the upstream cluster. */
 export function storeIdOf(process: ProcessId): StoreId {
-  return Number(/^store-(\d+)$/.exec(process)?.[1] ?? 0);
+  return parseStoreId(/^store-(\d+)$/.exec(process)?.[1] ?? '0');
 }

@@ -1,11 +1,12 @@
 import type { InFlightMessageRow, Frame, PeerRow, RegionRow, StoreRow } from '../../model/frame.ts';
+import { asRegionId, asStoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { composeTs, TS_ZERO } from '../../model/ts.ts';
 
 /** A small frame for tests: `zones` zones with a store each, one Region per gap between `keys`. */
 export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], at = 10_000_000): Frame {
-  const ids = Array.from({ length: zones }, (_, index) => index + 1);
+  const ids = Array.from({ length: zones }, (_, index) => asStoreId(index + 1));
   const stores = ids.map((id): StoreRow => ({
     id,
     process: `store-${id}`,
@@ -31,7 +32,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
   const regions = bounds.slice(0, -1).map((start, index): RegionRow => {
     const end = bounds[index + 1] ?? '';
     return {
-      id: index + 1,
+      id: asRegionId(index + 1),
       cluster: 'upstream',
       startKey: start === '' ? '' : encodeRawKey(start),
       endKey: end === '' ? '' : encodeRawKey(end),
@@ -39,7 +40,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
       endWords: end === '' ? '+∞' : end,
       confVer: 1,
       version: 1,
-      leader: (index % zones) + 1,
+      leader: asStoreId((index % zones) + 1),
       stores: ids,
       maxTs: composeTs(at / 1_000 - 10, 0),
       resolvedTs: composeTs(Math.max(1, at / 1_000 - 200 * (index + 1)), 0),

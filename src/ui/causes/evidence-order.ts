@@ -1,4 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { mostLaggingDelivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -28,7 +29,7 @@ interface Order {
   readonly isPlain?: true;
 }
 
-const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
+const belowResolved = (region: RegionId, resolved: Ts, ts: Ts): Order => ({
   labels: ['resolved', 'nextWrite'],
   reported: [resolved, ts],
   kinds: ['cdc.resolved', 'raw.proposed', 'txn.commit-proposed'],

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import type { SubmitEvent } from 'react';
 import type { RunCondition, StopConditionMetric } from '../../model/condition.ts';
+import type { RegionId } from '../../model/ids.ts';
 import { regionOfRef } from '../base/refs.ts';
 import { STOP_CONDITION_METRICS } from '../../model/condition.ts';
 import { parseDuration, type SimTime } from '../../model/time.ts';
@@ -46,7 +47,7 @@ export function RunUntilCard({ countdown, ...place }: PopoverAnchorProps & { cou
 /** Returns the time or the condition that a choice means, or else the sentence that says what is wrong with it. */
 function goalOf(
   choice: Choice,
-  region: number | null,
+  region: RegionId | null,
   countdown?: Countdown,
 ): SimTime | RunCondition | string {
   const { kind } = choice;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseTestTrace } from '../../model/fork-testing.ts';
 import type { ProcessRow } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { asSequenceDiagram } from './as-sequence.ts';
 import { flowToMermaid } from './flow/mermaid.ts';
@@ -58,7 +59,7 @@ const diagram = (messages: readonly SpaceTimeMessage[]): SpaceTimeDiagramData =>
 const layout = (
   messages: readonly SpaceTimeMessage[],
   hidden: string[] = [],
-  region: number | null = null,
+  region: RegionId | null = null,
   showsPd = false,
 ) =>
   layoutSpaceTime({

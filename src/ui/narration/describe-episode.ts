@@ -4,6 +4,7 @@ import type { ActionKind } from '../../model/command.ts';
 import { computeNodeNumberOf } from '../../model/ids.ts';
 import type { ExperimentState, UserWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { enablesPdBalancing, groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
@@ -493,7 +494,7 @@ function clientZoneOf({ command, data }: DescribedCommand): string | null {
   const { transfer } = highlightsOfCommand(command, data);
   const { processes, stores, azs: zones } = data.frame;
   const clientAz = processes.find(({ kind }) => kind === 'client')?.az;
-  const isInClientZone = (store: number) =>
+  const isInClientZone = (store: StoreId) =>
     stores.some(({ id, az: its }) => id === store && its === clientAz);
   const zone = zones.find(({ id }) => id === clientAz);
   if (

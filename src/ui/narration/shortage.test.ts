@@ -5,7 +5,7 @@ import { shortageText } from './shortage.ts';
 
 const KILL: Action = { do: 'kill', process: 'store-3' };
 const LIMIT: Action = { do: 'pdConfig', name: 'store-limit', value: '60' };
-const OPEN = { since: S, until: null, regions: 2, stores: [3], isRepaired: false };
+const OPEN = { since: S, until: null, regions: 2, stores: [3] as const, isRepaired: false };
 const REPAIRED = { ...OPEN, until: 5.2 * S, regions: 0, isRepaired: true };
 
 test.each([

@@ -42,7 +42,7 @@ test.each([
 
 test('the timestamps of a later leader do not tick the step of this one', () => {
   const synced = { kind: 'ts.synced', region: 1, term: 8, version: 1 } as const;
-  expect([2, 3].map((store) => lastStep({ ...synced, store })?.at)).toEqual([1, null]);
+  expect(([2, 3] as const).map((store) => lastStep({ ...synced, store })?.at)).toEqual([1, null]);
 });
 
 test('a commit is no write to disk where followers acknowledge from memory', () => {

@@ -30,7 +30,7 @@ export interface FollowedWriteProgress extends WriteAttempt {
 }
 
 const UNSTAMPED_ATTEMPT = {
-  store: 0,
+  store: 0 as const,
   ts: TS_ZERO,
   stampedAt: Infinity,
   committedAt: null,

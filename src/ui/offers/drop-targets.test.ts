@@ -7,7 +7,7 @@ const frame = testFrame();
 /** A frame in which Region 2, led by store 2, has no replica on store 3. */
 const without = {
   ...frame,
-  regions: frame.regions.map((row) => (row.id === 2 ? { ...row, stores: [1, 2] } : row)),
+  regions: frame.regions.map((row) => (row.id === 2 ? { ...row, stores: [1, 2] as const } : row)),
 };
 
 describe('dropTargetsFor', () => {

@@ -1,4 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { isTableKey } from '../../model/key.ts';
 import { US_PER_S } from '../../model/time.ts';
@@ -46,7 +47,7 @@ export function offeredExtraLoadActions({ regions }: Frame): readonly OfferedMen
   const rawKvRegions = regions.filter(
     ({ cluster, startKey }) => cluster === 'upstream' && !isTableKey(startKey),
   );
-  const hotRegionOffer = (region: number, asks: string, words: string, about: EntityRef) => {
+  const hotRegionOffer = (region: RegionId, asks: string, words: string, about: EntityRef) => {
     const action = { do: 'hotRegion', region, perSecond: 200, forUs: 10 * US_PER_S } as const;
     return offerFormAction('regions', action, asks, words, [about], action);
   };

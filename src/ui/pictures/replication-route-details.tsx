@@ -1,4 +1,5 @@
 import type { Frame, FollowerRelayRow } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
 import { clamp, rect, type Point, type Rect } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import { zoneName } from '../base/zone-name.ts';
@@ -116,7 +117,7 @@ function withPresentWork(picture: Picture, { messages, reads }: FollowerRelayRow
   };
 }
 
-type BoxOf = (store: number | undefined) => Rect;
+type BoxOf = (store: StoreId | undefined) => Rect;
 
 function zonesNote({ zones }: FollowerRelayRow, picture: Picture, boxOf: BoxOf): Note {
   const words = say.pictures.relay;
@@ -140,7 +141,7 @@ function agentNote(
   boxOf: BoxOf,
 ): Note | undefined {
   const words = say.pictures.relay;
-  const isInZone = (store: number) => zones[1]?.stores.some(({ id }) => id === store) === true;
+  const isInZone = (store: StoreId) => zones[1]?.stores.some(({ id }) => id === store) === true;
   const read = reads.find(({ store }) => isInZone(store));
   if (read !== undefined) {
     const { x, y, h } = boxOf(read.store);

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import type { StoreId } from '../../model/ids.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { usd } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
@@ -97,7 +98,7 @@ export function ReplicationRouteDiagram({
   const words = say.pictures.relay;
   const { areas, stores } = layoutReplicationRoutes(picture, drawingArea, headEm);
   const allStores = zones.flatMap((zone) => zone.stores);
-  const isAgent = (store: number) => allStores.some(({ id, role }) => id === store && role === 'relay');
+  const isAgent = (store: StoreId) => allStores.some(({ id, role }) => id === store && role === 'relay');
   const paid = copies.filter(({ isPaid }) => isPaid);
   const savedFraction = against && usdPerMonth ? 1 - usdPerMonth / against : 0;
   const costSuffix =

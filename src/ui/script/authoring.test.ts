@@ -15,7 +15,7 @@ import {
 import { historyOf } from '../state/history.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
 
-const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
+const RECORDS: readonly TraceRecord[] = ([2, 3, 2, 3, 2] as const).map((region, n) => ({
   n,
   at: (n + 1) * 1_000,
   item: n,

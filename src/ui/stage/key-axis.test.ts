@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { RegionRow } from '../../model/frame.ts';
+import { asRegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { testFrame } from '../base/testing.ts';
 import { keyAxisOf } from './key-axis.ts';
@@ -12,7 +13,7 @@ function regionsAt(keys: readonly string[]): RegionRow[] {
   const starts = ['', ...keys.toSorted().map(encodeRawKey)];
   return starts.map((startKey, i) => ({
     ...(template as RegionRow),
-    id: i + 1,
+    id: asRegionId(i + 1),
     startKey,
     endKey: starts[i + 1] ?? '',
   }));
@@ -57,22 +58,32 @@ describe('the key axis', () => {
   test('has every Region once and in order, and puts a key into its Region’s column', async () => {
     const keys = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,4}$/), { maxLength: 300, size: 'max' });
     await fc.assert(
-      fc.property(keys, fc.nat(300), fc.stringMatching(/^[a-z]{1,5}$/), (splits, chosen, key) => {
-        const regions = regionsAt(splits);
-        const axis = keyAxisOf(regions, { firstKeys: [], splitKeys: splits.map(encodeRawKey) }, BOX, chosen);
-        expect(axis.columns.flatMap((column) => column.regions)).toEqual(regions.map(({ id }) => id));
-        expect(axis.columns.reduce((sum, { w }) => sum + w, 0)).toBeCloseTo(BOX.w);
-        expect(axis.columns.filter(({ isBin, w }) => !isBin && w < 6)).toEqual([]);
-        expect(axis.columnOf(chosen)?.isBin ?? false).toBe(false);
-        const column = axis.columnOf(
-          regions.findLast(({ startKey }) => startKey <= encodeRawKey(key))?.id ?? 0,
-        );
-        const x = axis.xOf(encodeRawKey(key));
-        expect([x >= (column?.x ?? NaN), x <= (column?.x ?? NaN) + (column?.w ?? NaN) + 1e-6]).toEqual([
-          true,
-          true,
-        ]);
-      }),
+      fc.property(
+        keys,
+        fc.nat(300).map(asRegionId),
+        fc.stringMatching(/^[a-z]{1,5}$/),
+        (splits, chosen, key) => {
+          const regions = regionsAt(splits);
+          const axis = keyAxisOf(
+            regions,
+            { firstKeys: [], splitKeys: splits.map(encodeRawKey) },
+            BOX,
+            chosen,
+          );
+          expect(axis.columns.flatMap((column) => column.regions)).toEqual(regions.map(({ id }) => id));
+          expect(axis.columns.reduce((sum, { w }) => sum + w, 0)).toBeCloseTo(BOX.w);
+          expect(axis.columns.filter(({ isBin, w }) => !isBin && w < 6)).toEqual([]);
+          expect(axis.columnOf(chosen)?.isBin ?? false).toBe(false);
+          const column = axis.columnOf(
+            regions.findLast(({ startKey }) => startKey <= encodeRawKey(key))?.id ?? 0,
+          );
+          const x = axis.xOf(encodeRawKey(key));
+          expect([x >= (column?.x ?? NaN), x <= (column?.x ?? NaN) + (column?.w ?? NaN) + 1e-6]).toEqual([
+            true,
+            true,
+          ]);
+        },
+      ),
       { numRuns: 60 },
     );
   });

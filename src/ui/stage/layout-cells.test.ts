@@ -11,7 +11,7 @@ const M = encodeRawKey('m');
 /** Returns store 1's cells, given that it has these replicas. The run began with a Region boundary at the key "m". */
 function cellsIn(frame: Frame, peers: readonly Partial<PeerRow>[]): string[] {
   const template = must(frame.peers[0], 'a peer');
-  const changed = { ...frame, peers: peers.map((peer) => ({ ...template, store: 1, ...peer })) };
+  const changed = { ...frame, peers: peers.map((peer) => ({ ...template, store: 1 as const, ...peer })) };
   const axis = keyAxisOf(frame.regions, { firstKeys: [M], splitKeys: [] }, { x: 0, w: 200 }, 1);
   const line = { stores: frame.stores.slice(0, 1), y: 0, h: 0, cellY: 0, cellH: 0 };
   return replicaCellsOfRow(line, changed, axis).map(
@@ -31,6 +31,6 @@ test('a store that has not merged yet keeps both replicas', () => {
   const peers = [
     { region: 1, own: { startKey: '', endKey: M, version: 1 } },
     { region: 2, own: { startKey: M, endKey: '', version: 1 } },
-  ];
+  ] as const;
   expect(cellsIn(testFrame(3, []), peers)).toEqual(['1: 0+100', '2: 100+100']);
 });

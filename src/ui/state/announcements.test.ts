@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Frame } from '../../model/frame.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { testFrame } from '../base/testing.ts';
@@ -16,7 +17,7 @@ const words = (
 const START = testFrame();
 const LATER: Frame = { ...START, at: START.at + 1_000_000 };
 
-function led(frame: Frame, leader: number): Frame {
+function led(frame: Frame, leader: StoreId): Frame {
   return { ...frame, regions: frame.regions.map((row) => ({ ...row, leader })) };
 }
 

@@ -1,4 +1,5 @@
 import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
+import { parseRegionId, parseStoreId } from '../../model/ids.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
 import { describeCause } from '../base/cause-text.ts';
@@ -73,7 +74,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
       return peer === undefined ? null : describePeer(frame, peer);
     }
     case 'region': {
-      const region = regionsById(frame.regions).get(Number(id));
+      const region = regionsById(frame.regions).get(parseRegionId(id));
       if (region === undefined) return null;
       return {
         name: say.aria.region(region.id, region.leader, ''),
@@ -85,7 +86,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
       };
     }
     case 'store': {
-      const store = storesById(frame.stores).get(Number(id));
+      const store = storesById(frame.stores).get(parseStoreId(id));
       if (store === undefined) return null;
       return {
         name: say.aria.store(store.id, say.health[store.health], store.leaders, store.peers),

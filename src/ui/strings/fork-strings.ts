@@ -1,4 +1,5 @@
 import type { ExplanationEventKind } from '../../model/fork.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { RaceDiagramEvent, StartEventByRaceState, RaceStateId } from '../../model/race-diagram.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -53,7 +54,7 @@ export interface HistoryStrings {
   readonly messages: Readonly<Record<string, string>>;
   onItsWay(message: string, duration: string): string;
   readonly overlaps: {
-    leads(region: number): string;
+    leads(region: RegionId): string;
     readonly 'leads-pd': string;
     replicates(key: string): string;
   };

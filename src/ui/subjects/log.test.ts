@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import type { StoreId } from '../../model/ids.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { raftLogPictureAt } from './log.ts';
 
-const appended = (store: number, from: number, ...terms: number[]): TraceEvent => ({
+const appended = (store: StoreId, from: number, ...terms: number[]): TraceEvent => ({
   kind: 'raft.appended',
   region: 1,
   store,
@@ -12,7 +13,7 @@ const appended = (store: number, from: number, ...terms: number[]): TraceEvent =
   digests: terms,
   kinds: terms.map((_, i) => (from + i === 1 ? 'empty' : 'write')),
 });
-const persisted = (store: number, index: number, term: number): TraceEvent => ({
+const persisted = (store: StoreId, index: number, term: number): TraceEvent => ({
   kind: 'raft.persisted',
   region: 1,
   store,

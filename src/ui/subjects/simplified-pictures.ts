@@ -1,4 +1,5 @@
 import type { Frame, PeerRow, ProcessHealth, RegionRow } from '../../model/frame.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { isNonSentinelTs, pdNowMs } from '../base/timestamps.ts';
@@ -68,7 +69,7 @@ export function clusterPictureAt(frame: Frame): ClusterPicture {
 }
 
 function locksOn(
-  store: number,
+  store: StoreId,
   regions: readonly RegionRow[],
   { transactions }: Frame,
 ): SimplifiedLockMarker[] {
@@ -82,7 +83,7 @@ function locksOn(
   });
 }
 
-function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): ReplicaCellState {
+function cellOf(region: RegionRow, store: StoreId, peer: PeerRow | undefined): ReplicaCellState {
   if (peer === undefined) return region.stores.includes(store) ? 'follower' : 'none';
   if (peer.note === 'merging' || peer.note === 'snapshot' || peer.note === 'transferring') return 'busy';
   if (peer.role === 'leader') return 'leader';
@@ -94,7 +95,7 @@ function cellOf(region: RegionRow, store: number, peer: PeerRow | undefined): Re
 export interface ResolvedTsPicture extends ClusterPicture {
   /** The age of each Region's resolved ts, null where nobody captures it, and the locks that hold it back. */
   readonly columns: readonly {
-    readonly region: number;
+    readonly region: RegionId;
     readonly ageMs: number | null;
     readonly locks: number;
   }[];

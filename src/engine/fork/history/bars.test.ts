@@ -8,6 +8,7 @@ import {
   testViolation,
 } from '../../../model/fork-testing.ts';
 import type { TimedViolation } from '../../../model/fork.ts';
+import type { RegionId } from '../../../model/ids.ts';
 import type { RaceStateId } from '../../../model/race-diagram.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { raceDiagramScopeOfTrace } from '../testing.ts';
@@ -388,7 +389,7 @@ test('a lock that is lost from memory stays as a lost lock until its transaction
 
 describe('a lease', () => {
   const TWO_LEASES = testViolation(100, 'lease-disjoint.later-term', 1, 1);
-  const change = (at: number, until: number, by = 'store-1', region = 1) => ({
+  const change = (at: number, until: number, by = 'store-1', region: RegionId = 1) => ({
     at: ms(at),
     until: ms(until),
     by,

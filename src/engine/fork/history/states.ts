@@ -1,5 +1,5 @@
 import type { StartEventByRaceState, RaceStateId } from '../../../model/race-diagram.ts';
-import type { ProcessId } from '../../../model/ids.ts';
+import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { rangeContains } from '../../../model/region.ts';
 import { SINK_WRITE_EVENT_KINDS, WRITE_EVENT_KINDS } from '../evidence-finders.ts';
@@ -50,7 +50,7 @@ const isProcessDeath = ({ event }: TraceRecord, { lane }: Pick<UnfinishedStateBa
 /** True if the record is an event of one of these kinds, with the same process and Region as the race diagram's state `bar`. */
 const inRegion = (
   { by, event }: TraceRecord,
-  bar: { readonly lane: ProcessId; readonly event: { readonly region: number } },
+  bar: { readonly lane: ProcessId; readonly event: { readonly region: RegionId } },
   ...kinds: readonly TraceKind[]
 ) => by === bar.lane && kinds.includes(event.kind) && 'region' in event && event.region === bar.event.region;
 
@@ -65,7 +65,7 @@ const ofFeed = (
   event.requestId === bar.event.requestId;
 
 /** True if the record is by an upstream store, and the Region is one that the violation concerns. */
-const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, scope: RaceDiagramScope) =>
+const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: RegionId }, scope: RaceDiagramScope) =>
   scope.regions.has(region) && by.startsWith('store-');
 
 const onCard =

@@ -1,6 +1,7 @@
 import { must } from '../../../base/assert.ts';
 import { FAULTS } from '../../../faults/index.ts';
 import type { Action } from '../../../model/command.ts';
+import type { StoreId } from '../../../model/ids.ts';
 import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
 import { injectableErrorsOf } from '../../../model/target-errors.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
@@ -99,7 +100,7 @@ const TARGET_ERROR = must(
   'fault of targets',
 );
 
-const storeProcess = (store: number, ctx: NemesisContext) =>
+const storeProcess = (store: StoreId, ctx: NemesisContext) =>
   storeProcessIn(targetedRegion(ctx)?.cluster ?? 'upstream', store);
 const replicasOf = (ctx: NemesisContext) =>
   (targetedRegion(ctx)?.stores ?? []).map((store) => storeProcess(store, ctx));

@@ -1,4 +1,4 @@
-import type { ProcessId } from '../../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import { REDO_STORE } from '../../../model/recovery.ts';
 import { parseSinkUri, sinkServerOf } from '../../../model/sink-uri.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../../model/trace.ts';
@@ -29,15 +29,15 @@ function cue<K extends TraceKind>(
   return { name, kind, needs, aim: ({ event, by }) => aim(event as EventOf<K>, by) };
 }
 
-const inRegion = ({ region }: { region: number }): Partial<NemesisTarget> => ({ region });
+const inRegion = ({ region }: { region: RegionId }): Partial<NemesisTarget> => ({ region });
 const targetOfPeerMessage = (
-  { region, to }: { region: number; to: number },
+  { region, to }: { region: RegionId; to: StoreId },
   by: ProcessId,
 ): Partial<NemesisTarget> => ({
   region,
   other: storeProcessIn(clusterOf(by), to),
 });
-const targetIfUpstream = ({ region, cluster }: { region: number; cluster: string }) =>
+const targetIfUpstream = ({ region, cluster }: { region: RegionId; cluster: string }) =>
   cluster === 'upstream' ? { region } : null;
 const targetWithOther = (other: ProcessId | undefined): Partial<NemesisTarget> =>
   other === undefined ? {} : { other };

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { Rng } from '../../../base/rng.ts';
 import { FAULTS } from '../../../faults/index.ts';
+import { asRegionId } from '../../../model/ids.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { parseScenario } from '../../../scenario/document/parse.ts';
@@ -37,7 +38,7 @@ test('the parameters of faults are valid, name Regions that exist, and span what
       return Number(fault.with[name]);
     });
   const regions = frame.regions.filter(({ cluster }) => cluster === 'upstream').map(({ id }) => id);
-  const stalled = values('stall-lane', 'region');
+  const stalled = values('stall-lane', 'region').map(asRegionId);
   expect(stalled.filter((id) => !regions.includes(id))).toEqual(stalled.filter((id) => id === 0));
   expect(new Set(stalled).size).toBeGreaterThan(3);
   expect(Math.min(...values('lossy-link', 'lossPpm'))).toBeGreaterThanOrEqual(10_000);

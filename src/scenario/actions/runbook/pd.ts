@@ -1,3 +1,4 @@
+import { parseStoreId } from '../../../model/ids.ts';
 import { changedLeaderZones, withLeaderZones } from '../../../model/placement/leader-zones.ts';
 import type { LeaderZone } from '../../../model/placement/leader-zones.ts';
 import { defaultRule } from '../../../model/placement/rules.ts';
@@ -107,7 +108,7 @@ export const PD_COMMANDS: RealCommands = {
     source: `${PD_CTL_SOURCE}/unsafe_command.go; docs: online-unsafe-recovery.md`,
     write: ({ stores }, cluster) => {
       const { words, isRaw } = cluster;
-      const ids = (stores.match(/\d+/g) ?? []).map((id) => storeIdOf(Number(id), cluster));
+      const ids = (stores.match(/\d+/g) ?? []).map((id) => storeIdOf(parseStoreId(id), cluster));
       const finished = [`${PD_CTL} unsafe remove-failed-stores show`, words.expect.recovered] as const;
       return {
         loss: words.loss.unsafeRecovery,

@@ -1,4 +1,5 @@
 import type { Action, ActionKind, ActionOf } from '../../../model/command.ts';
+import type { StoreId } from '../../../model/ids.ts';
 import type { RunbookWords } from '../../../model/words/runbook.ts';
 import type { ScenarioDoc } from '../../document/document.ts';
 import { storeSpecOf } from '../../document/ids.ts';
@@ -56,7 +57,7 @@ export const cdcCli = (command: string, { isRaw }: RealCluster) =>
   isRaw ? `tikv-cdc cli ${command} --pd <PD>` : `cdc cli ${command} --server <a capture>`;
 
 /** Returns a store's real ID if it was pasted with the cluster, and otherwise a placeholder. */
-export function storeIdOf(store: number, { scenario }: RealCluster): string {
+export function storeIdOf(store: StoreId, { scenario }: RealCluster): string {
   const { realId, isIdAssumed = false } = storeSpecOf(scenario.cluster, store) ?? {};
   return realId === undefined || isIdAssumed ? `<id of store-${store}>` : String(realId);
 }

@@ -1,3 +1,4 @@
+import { parseStoreId } from '../../../model/ids.ts';
 import { cdcCli, note, PD_CTL, storeIdOf, tiup, zoneLabelOf } from './real-command.ts';
 import type { Check, RealCluster, RealCommand, RealCommands } from './real-command.ts';
 import { isStreamProcess, viewChecks } from './sql.ts';
@@ -12,7 +13,7 @@ const systemctl = (verb: string, process: string) =>
 /** Returns the ID of the upstream store that a process is; null for any other process. */
 function storeOfProcess(process: string, cluster: RealCluster): string | null {
   const store = /^store-(\d+)$/.exec(process)?.[1];
-  return store === undefined ? null : storeIdOf(Number(store), cluster);
+  return store === undefined ? null : storeIdOf(parseStoreId(store), cluster);
 }
 
 /** The real commands that add, stop and start servers. */

@@ -1,5 +1,6 @@
 import type { Action } from '../../../model/command.ts';
 import type { Frame, RegionRow } from '../../../model/frame.ts';
+import type { StoreId } from '../../../model/ids.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import { atSeconds, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
 import { defineFeedback } from './answer.ts';
@@ -8,7 +9,7 @@ import { killRestartButton, type ExerciseButton } from './switches.ts';
 
 type Turn = Pick<LessonStop, 'switches' | 'answers'>;
 
-const STORES = [1, 2, 3];
+const STORES: readonly StoreId[] = [1, 2, 3];
 /** The most Regions that the learner can make by splitting, since a phone has no room for more columns. */
 const REGIONS_MAX = 4;
 /**
@@ -122,7 +123,7 @@ export const REGION_EXERCISE: Turn = {
       first && second ? [{ do: 'mergeRegion', region: first.id }] : [],
     ),
     operator('Transfer leader', (regions) => {
-      const ledBy = (store: number) => regions.filter(({ leader }) => leader === store);
+      const ledBy = (store: StoreId) => regions.filter(({ leader }) => leader === store);
       const [idlest = 0, , busiest = 0] = STORES.toSorted((a, b) => ledBy(a).length - ledBy(b).length);
       const [moved] = ledBy(busiest);
       return moved ? [{ do: 'transferLeader', region: moved.id, store: idlest }] : [];

@@ -161,7 +161,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     this.c.enqueue({ kind: 'batch', region, observeId, commands: deltas }, ctx);
   }
 
-  onRoleChanged(region: RegionId, role: RaftRole, leaderStore: number, ctx: ActorContext): void {
+  onRoleChanged(region: RegionId, role: RaftRole, leaderStore: StoreId, ctx: ActorContext): void {
     if (role !== 'leader') this.end(region, { type: 'NotLeader', leaderStore }, ctx);
   }
 

@@ -1,5 +1,5 @@
 import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
-import type { PeerId } from '../../../model/ids.ts';
+import type { PeerId, RegionId } from '../../../model/ids.ts';
 import { isInJointConsensus, rangeCovers, rangesOverlap } from '../../../model/region.ts';
 import type { KeyRange, Region } from '../../../model/region.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
@@ -41,7 +41,7 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
  * split or merge to apply, so the snapshot must be sent again later, unless that Region is known to have been merged into the snapshot's
  * Region.
  */
-export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ctx: ActorContext): boolean {
+export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: RegionId, ctx: ActorContext): boolean {
   const incomingRegion = (snapshot.data as RegionSnapshot | null)?.region;
   if (incomingRegion === undefined) return false;
   const overlappingPeers = [...s.peers.values()].filter(

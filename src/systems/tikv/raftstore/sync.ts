@@ -1,4 +1,5 @@
 import { SHARED_EMPTY_LIST } from '../../../base/lists.ts';
+import type { RegionId } from '../../../model/ids.ts';
 import { isInJointConsensus } from '../../../model/region.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { TsReady } from '../timestamps.ts';
@@ -113,7 +114,7 @@ export function onFlushed(s: Store, ready: TsReady, ctx: ActorContext): void {
 
 export interface RetryFlush {
   readonly kind: 'ts.retry-flush';
-  readonly region: number;
+  readonly region: RegionId;
   readonly term: number;
   readonly version: number;
 }

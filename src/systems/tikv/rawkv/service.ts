@@ -314,7 +314,7 @@ export class RawService {
 
   /** Returns the serving peer or the Region error. Checks in TiKV's order: the Region exists here, leadership, epoch, key range. */
   private checkRequest(
-    region: number,
+    region: RegionId,
     epoch: RegionEpoch,
     key: string,
     pairs: readonly { readonly key: string }[] | null,

@@ -18,7 +18,7 @@ const RULES = {
   lostLock: true,
   sameLock: true,
 };
-const ROUTE = { bytes: 0, request: 1, call: 1, region: 1, epoch: { confVer: 1, version: 1 } };
+const ROUTE = { bytes: 0, request: 1, call: 1, region: 1, epoch: { confVer: 1, version: 1 } } as const;
 const KEY = 't1_r1';
 const ts = (n: number): Ts => n as Ts;
 

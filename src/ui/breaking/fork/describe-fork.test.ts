@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { testMessage, ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import type { ExplanationCard, ForkExplanation, SentMessage } from '../../../model/fork.ts';
+import type { StoreId } from '../../../model/ids.ts';
 import { composeTs } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
 import { valueEqualityEvidence } from '../../causes/evidence-data.ts';
@@ -47,7 +48,7 @@ describe('a card', () => {
   });
 
   test('calls a crash a lost disk if a command lost that disk at that time', () => {
-    const lost = (time: number, store: number) =>
+    const lost = (time: number, store: StoreId) =>
       textOf(
         `* 10 ${CRASH}`,
         {},

@@ -1,3 +1,5 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
+
 /** English strings for the actions that a user can take, and for why an action is impossible. */
 
 export const palette = {
@@ -38,14 +40,15 @@ export const menu = {
 } as const;
 
 export const commands = {
-  moveLeader: (region: number, store: number) => `transfer the leader of Region ${region} to store ${store}`,
+  moveLeader: (region: RegionId, store: StoreId) =>
+    `transfer the leader of Region ${region} to store ${store}`,
   freeze: (process: string) => `pause ${process}`,
   killAz: (zone: string) => `power off zone ${zone}`,
   restartAz: (zone: string) => `power on zone ${zone}`,
 } as const;
 
 export const drag = {
-  held: (region: number) =>
+  held: (region: RegionId) =>
     `Moving a replica of Region ${region}. Use the arrow keys to choose a store, Enter to drop it, or Escape to cancel.`,
   hasReplica: 'this store already has a replica, so you can only transfer the leader to it',
   strokeHint: 'Drag to another zone to partition the two zones',
@@ -77,9 +80,9 @@ export const offers = {
   splitAt: (id: number) => `Split Region ${id} at a key …`,
   mergeRight: (id: number, into: number) => `Merge Region ${id} into Region ${into} (right)`,
   mergeLeft: (id: number, into: number) => `Merge Region ${id} into Region ${into} (left)`,
-  transfer: (id: number, store: number) => `Transfer leader of Region ${id} to store ${store}`,
-  addPeer: (id: number, store: number) => `Add a replica of Region ${id} on store ${store}`,
-  removePeer: (id: number, store: number) => `Remove the replica of Region ${id} from store ${store}`,
+  transfer: (id: number, store: StoreId) => `Transfer leader of Region ${id} to store ${store}`,
+  addPeer: (id: number, store: StoreId) => `Add a replica of Region ${id} on store ${store}`,
+  removePeer: (id: number, store: StoreId) => `Remove the replica of Region ${id} from store ${store}`,
   movePeer: (id: number, from: number, to: number) =>
     `Move the replica of Region ${id} from store ${from} to store ${to}`,
   kill: (name: string) => `Kill ${name}`,
@@ -94,19 +97,19 @@ export const offers = {
   killAz: (name: string, running: number) =>
     `Power off ${name} (${running} ${running === 1 ? 'process' : 'processes'})`,
   restartAz: (name: string) => `Power on ${name}`,
-  deleteStore: (store: number) => `Scale in store ${store}`,
-  cancelDeleteStore: (store: number) => `Cancel the scale-in of store ${store}`,
-  evictLeader: (store: number) => `Evict leaders from store ${store}`,
+  deleteStore: (store: StoreId) => `Scale in store ${store}`,
+  cancelDeleteStore: (store: StoreId) => `Cancel the scale-in of store ${store}`,
+  evictLeader: (store: StoreId) => `Evict leaders from store ${store}`,
   placeLeaders: {
     in: (name: string) => `Keep leaders in ${name}`,
     out: (name: string) => `Keep leaders out of ${name}`,
     any: (name: string) => `Remove the leader placement rule for ${name}`,
   },
-  letLead: (store: number) => `Stop evicting leaders from store ${store}`,
-  storeConfig: (store: number) => `Change a setting on store ${store} …`,
+  letLead: (store: StoreId) => `Stop evicting leaders from store ${store}`,
+  storeConfig: (store: StoreId) => `Change a setting on store ${store} …`,
   pdConfig: 'Change a PD setting …',
-  loseDisk: (store: number) => `Destroy the disk of store ${store}`,
-  addStoreAt: (store: number) => `Add a store at the address of store ${store}`,
+  loseDisk: (store: StoreId) => `Destroy the disk of store ${store}`,
+  addStoreAt: (store: StoreId) => `Add a store at the address of store ${store}`,
   addStore: (name: string) => `Add a store in ${name}`,
   rollingRestart: 'Run a rolling restart of all stores',
   stallDisk: (name: string) => `Stall the disk of ${name}`,

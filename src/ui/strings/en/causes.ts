@@ -1,10 +1,12 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
+
 /** English strings for the marks in the cluster's drawing that show why the cluster waits. */
 export const causes = {
   refused: 'rejected',
-  asBefore: (region: number) => `old Region ${region}`,
-  ahead: (region: number) => `new Region ${region}`,
+  asBefore: (region: RegionId) => `old Region ${region}`,
+  ahead: (region: RegionId) => `new Region ${region}`,
   log: {
-    of: (region: number, store: number) => `The log of Region ${region} on store ${store}`,
+    of: (region: RegionId, store: StoreId) => `The log of Region ${region} on store ${store}`,
     entry: (index: number, name: string, state: string, isCommitted: boolean, waits: boolean) =>
       `Entry ${index}, ${name}: ${state}${isCommitted ? ', committed' : ''}${waits ? ', not applied' : ''}`,
     overwrote: (name: string) => `overwrote ${name}`,
@@ -57,8 +59,8 @@ export const causes = {
     inTerm: (name: string, term: number) => `${name}, term ${term}`,
     tally: (yes: number, needs: number, voters: number) =>
       yes >= needs ? `${yes} of ${voters}` : `has ${yes}, needs ${needs} of ${voters}`,
-    yes: (isVote: boolean, store: number) => `${isVote ? 'voted' : 'would vote'} for store ${store}`,
-    yesShort: (store: number) => `for store ${store}`,
+    yes: (isVote: boolean, store: StoreId) => `${isVote ? 'voted' : 'would vote'} for store ${store}`,
+    yesShort: (store: StoreId) => `for store ${store}`,
     notCounted: 'not received',
     olderTerm: ['entry of an older term', 'older term'],
     notEnough: (tally: string) => `${tally}, not committed`,

@@ -1,3 +1,4 @@
+import type { StoreId } from '../../../model/ids.ts';
 import type { RaftMessageContent } from '../../../model/journal.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { briefDuration, shortTs } from '../format.ts';
@@ -98,8 +99,8 @@ export const slowStore = {
   isOff: 'PD is not evicting leaders because evict-slow-store is disabled.',
   switchOn: 'Enable it',
   several: 'PD evicts leaders only when exactly one store is slow.',
-  waits: (store: number) => `PD will evict leaders from store ${store} when its slow score reaches 100.`,
-  evicted: (store: number) => `PD has detected that store ${store} is slow and is evicting its leaders.`,
+  waits: (store: StoreId) => `PD will evict leaders from store ${store} when its slow score reaches 100.`,
+  evicted: (store: StoreId) => `PD has detected that store ${store} is slow and is evicting its leaders.`,
 } as const;
 
 export const shortage = {
@@ -114,10 +115,10 @@ export const balance = {
 
   added: (zone: string) => `added a store in ${zone}`,
   isOff: 'The store stays empty because PD scheduling is disabled.',
-  note: (store: number) => `A real PD would move replicas to store ${store}.`,
+  note: (store: StoreId) => `A real PD would move replicas to store ${store}.`,
   unreplaced:
     'PD has marked the failed stores Down. A real PD would now replace their replicas, but its rule checker is disabled in this scenario.',
   did: 'let PD balance',
-  replicas: (store: number, count: number) =>
+  replicas: (store: StoreId, count: number) =>
     marked`[[store:${store}|Store ${store}]] has ${count === 0 ? 'no replicas yet' : `${count} replica${count === 1 ? '' : 's'}`}.`,
 } as const;

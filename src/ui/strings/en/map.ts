@@ -1,4 +1,5 @@
 import type { MessageFamily } from '../../../model/frame.ts';
+import type { RegionId, StoreId } from '../../../model/ids.ts';
 
 /** English strings for the cluster map, and the names of stores, Regions and other entities that the whole page uses. */
 
@@ -43,9 +44,9 @@ export const families = {
 } satisfies Record<MessageFamily, string>;
 
 export const aria = {
-  peer: (region: number, role: string, store: number, extra: string) =>
+  peer: (region: RegionId, role: string, store: StoreId, extra: string) =>
     `Region ${region}, ${role} on store ${store}${extra}`,
-  region: (region: number, leader: number, extra: string) =>
+  region: (region: RegionId, leader: StoreId, extra: string) =>
     `Region ${region}, ${leader === 0 ? 'no leader' : `leader on store ${leader}`}${extra}`,
   store: (id: number, health: string, leaders: number, peers: number) =>
     `store ${id}, ${health}, ${leaders} leaders of ${peers} peers`,

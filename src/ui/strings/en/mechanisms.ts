@@ -1,3 +1,4 @@
+import type { RegionId } from '../../../model/ids.ts';
 import { formatCount } from '../../../model/words/amounts.ts';
 
 const rows = (count: number) => `${formatCount(count)} ${count === 1 ? 'row' : 'rows'}`;
@@ -34,7 +35,7 @@ export const lesson = {
   openPage: 'Open the full page',
   yourTurn: 'Your turn',
   upstreamLost: 'upstream is lost',
-  replica: (region: number, store: string) => `Region ${region} on ${store}`,
+  replica: (region: RegionId, store: string) => `Region ${region} on ${store}`,
   stops: 'Stops',
   stop: (number: number, count: number) => `${number} of ${count}`,
 } as const;

@@ -1,4 +1,5 @@
 import type { MessageFieldName } from '../../../model/flow.ts';
+import type { RegionId } from '../../../model/ids.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -157,9 +158,9 @@ export const messagesEn = {
     down: 'down',
     paused: 'paused',
     owner: 'owner',
-    leads: (regions: readonly number[]) =>
+    leads: (regions: readonly RegionId[]) =>
       `leader of ${regions.length > 1 ? 'Regions' : 'Region'} ${regions.join(', ')}`,
-    campaigns: (regions: readonly number[]) => `candidate for ${regions.join(', ')}`,
+    campaigns: (regions: readonly RegionId[]) => `candidate for ${regions.join(', ')}`,
     prepares: (count: number) => `preparing ${spans(count)}`,
     takesOver: (count: number) => `taking over ${spans(count)}`,
     stops: (count: number) => `stopping ${spans(count)}`,

@@ -1,3 +1,5 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
+
 const countWithNoun = (count: number, one: string, many = `${one}s`) =>
   `${count} ${count === 1 ? one : many}`;
 
@@ -97,7 +99,7 @@ export const pictures = {
       `${countWithNoun(paid, 'cross-AZ copy', 'cross-AZ copies')}, $${usd} per month`,
     direct: 'The leader sends every copy',
     relayed: 'Relayed within each zone',
-    ofRegion: (region: number, title: string) => `Region ${region}${title === '' ? '' : ` · ${title}`}`,
+    ofRegion: (region: RegionId, title: string) => `Region ${region}${title === '' ? '' : ` · ${title}`}`,
     against: (title: string, usd: string) => `${title} (otherwise $${usd})`,
     roles: {
       leader: 'leader',
@@ -110,19 +112,19 @@ export const pictures = {
     noLeader: 'no leader',
     noMajority: 'no majority',
     table: 'The leader’s zone map',
-    zoneRow: (zone: string, stores: readonly number[], agent: number | null) =>
+    zoneRow: (zone: string, stores: readonly StoreId[], agent: number | null) =>
       `${zone}: stores ${stores.join(', ')}${agent === null ? '' : ` → agent ${agent}`}`,
     entries(first: number, last: number): string {
       if (last < first) return 'no entry';
       return first === last ? `entry ${first}` : `entries ${first} to ${last}`;
     },
     carries: (entries: string) => `carries ${entries}`,
-    passOn: (store: number, entries: string) => `for store ${store}: ${entries}`,
-    fromLog: (store: number) => `from store ${store}’s own log`,
-    reads: (store: number) => `Store ${store} reads from its disk`,
+    passOn: (store: StoreId, entries: string) => `for store ${store}: ${entries}`,
+    fromLog: (store: StoreId) => `from store ${store}’s own log`,
+    reads: (store: StoreId) => `Store ${store} reads from its disk`,
     aMonth: 'per month',
     move: 'Transfer the leader to another voter',
-    to: (store: number) => `Make store ${store} the leader`,
+    to: (store: StoreId) => `Make store ${store} the leader`,
   },
   alerts: {
     name: 'Alert rules, their metrics and thresholds',

@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { spellCount } from '../../../model/words/amounts.ts';
 import { briefDuration, formatCount as grouped, sentenceCase, secondsWithTenths } from '../format.ts';
 
@@ -20,7 +21,7 @@ const formatList = (parts: readonly string[]) =>
 export const NAMED_LEADERS_MAX = 4;
 
 interface Win {
-  readonly store: number;
+  readonly store: StoreId;
   readonly term: number;
 }
 
@@ -83,7 +84,7 @@ export const result = {
         ? `${merges(rolledBack)} rolled back, and none committed.`
         : `${merges(committed)} committed, and ${rolledBack === 0 ? 'none' : spellCount(rolledBack)} rolled back.`,
     ),
-  leaders: (region: number, wins: readonly Win[], failed: number) => {
+  leaders: (region: RegionId, wins: readonly Win[], failed: number) => {
     const leadersText = wins.map(({ store, term }) => `store ${store} in term ${term}`).join(', then ');
     const only = `Region ${region} had only one leader, ${leadersText}`;
     const manyLeadersText = `Region ${region} ${wins.length > NAMED_LEADERS_MAX ? `elected a leader ${wins.length} times` : `elected ${leadersText}`}`;

@@ -1,3 +1,5 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
+
 /** English strings for the page's frame around the panes, and for its error messages. */
 
 export const app = {
@@ -60,8 +62,8 @@ export const header = {
 } as const;
 
 export const live = {
-  leads: (store: number, region: number) => `Store ${store} is now the leader of Region ${region}.`,
-  noLeader: (region: number) => `Region ${region} has no leader and is waiting for an election.`,
+  leads: (store: StoreId, region: RegionId) => `Store ${store} is now the leader of Region ${region}.`,
+  noLeader: (region: RegionId) => `Region ${region} has no leader and is waiting for an election.`,
   violated: (check: string) => `Violated: ${check}.`,
   ended: (checks: string) => `The run has ended: ${checks}.`,
   moreLeaders: (count: number) => `${count} more leader changes.`,

@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { briefDuration, formatCount as grouped, secondsWithTenths } from '../format.ts';
 
 const FRACTIONS: Readonly<Record<number, string>> = { 2: '½', 4: '¼' };
@@ -70,7 +71,7 @@ export const stageStringsEn = {
     checkpointMeans: 'replicated below it',
     watermarks: 'Watermarks',
     watermarkKey: { unresolved: 'new write', resolved: 'resolved write', order: 'older writes are lower' },
-    resolvedTsOf: (region: number) => `Resolved ts of Region ${region}`,
+    resolvedTsOf: (region: RegionId) => `Resolved ts of Region ${region}`,
     resolvedTsExplained: 'This is a watermark: no write with an older timestamp can still arrive.',
     slowestSpan: (range: string) => `${range} sets the checkpoint`,
     slowestSpanBrief: (range: string) => `slowest: ${range}`,
@@ -234,7 +235,7 @@ export const stageStringsEn = {
       to: (name: string) => `to ${name}`,
       split: (id: number) => `Region ${id}`,
       merge: (id: number, into: number) => `${id} into ${into}`,
-      move: (id: number, store: number) => `${id} to store ${store}`,
+      move: (id: number, store: StoreId) => `${id} to store ${store}`,
       kill: (process: string) =>
         process.replace(/^capture-([a-z])$/, (_, letter: string) => letter.toUpperCase()),
     },

@@ -1,3 +1,4 @@
+import type { RegionId } from '../../../model/ids.ts';
 import { STORY_TOPIC_NAMES } from '../../../scenario/library/catalogue.ts';
 
 /** English strings for the gallery of stories, and for writing a run's captions. */
@@ -98,7 +99,7 @@ export const author = {
   caption: (number: number) => `Caption ${number}`,
   at: (number: number) => `Time of caption ${number}`,
   bound: (kind: string, nth: number, where: string) => `${kind} no. ${nth}${where}`,
-  ofRegion: (region: number) => ` of Region ${region}`,
+  ofRegion: (region: RegionId) => ` of Region ${region}`,
   ofProcess: (process: string) => ` on ${process}`,
   events: {
     'check.violated': 'violation',

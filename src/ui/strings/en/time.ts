@@ -1,3 +1,5 @@
+import type { RegionId } from '../../../model/ids.ts';
+
 /** English strings for moving in time: the timeline, running until a condition holds, and the timers that are faster than in production. */
 
 export const timeline = {
@@ -59,7 +61,7 @@ export const until = {
   skip: 'Skip, with the load paused',
   skipHint: 'Much faster. The load resumes shortly before that time.',
   leader: 'a leader changes',
-  leaderOf: (region: number) => `Region ${region} gets a new leader`,
+  leaderOf: (region: RegionId) => `Region ${region} gets a new leader`,
   violation: 'an invariant is violated',
   caption: 'the next caption',
   lag: 'a metric exceeds',

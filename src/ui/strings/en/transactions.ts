@@ -1,3 +1,4 @@
+import type { StoreId } from '../../../model/ids.ts';
 import { briefDuration, bytes, formatCount } from '../format.ts';
 import { marked } from '../marked.ts';
 
@@ -52,7 +53,7 @@ export const transactions = {
       prewritten: 'prewritten lock',
       lost: 'lost lock',
     },
-    spoken: (kind: string, rows: string, owner: string, store: number, isPrimary: boolean) =>
+    spoken: (kind: string, rows: string, owner: string, store: StoreId, isPrimary: boolean) =>
       `${kind} of ${owner} on ${rows}, store ${store}${isPrimary ? ', primary' : ''}`,
     inMemory: (row: string) => `${row}, in memory`,
     lost: (row: string) => `${row}: lost`,

@@ -132,7 +132,14 @@ export class RawSink implements SpanSink {
     batch.work = [...parts, rows];
     const keys = rows.map((row) => encodeRawKey(row.key));
     const encodedKey = must(keys[0], 'first key');
-    const spec = { encodedKey, keys, body: host.bodyOf(rows), readOnly: false, tag: parts.length, pinned: 0 };
+    const spec = {
+      encodedKey,
+      keys,
+      body: host.bodyOf(rows),
+      readOnly: false,
+      tag: parts.length,
+      pinned: 0,
+    } as const;
     this.tikv.call(batch, spec, host, ctx);
   }
 

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import type { StoreId } from '../../../../model/ids.ts';
 import { encodeRawKey } from '../../../../model/key.ts';
 import type { Ts } from '../../../../model/ts.ts';
 import { CONFIG } from '../../../testing/capture-cluster.ts';
@@ -130,7 +131,7 @@ class SinkBench {
   }
 
   /** Answers PD: two Regions cut at `m`, both led by store 101. */
-  route(leaderStore = 101): void {
+  route(leaderStore: StoreId = 101): void {
     for (const message of this.ctx.takeSent('r-pd-1')) {
       const ask = message as { id?: number } & typeof message;
       const m = encodeRawKey('m');

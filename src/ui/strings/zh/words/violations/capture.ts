@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../../../../model/ids.ts';
 import { formatDuration, formatTimeToMs } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
 import type { Ts } from '../../../../../model/ts.ts';
@@ -110,6 +111,6 @@ export const captureZh: TranslationsFor<
     `上游写于 ${formatTs(ts)} 的 key ${key} 在下游仍是 ${formatTs(shown)} 的版本`,
 };
 
-function sent(region: number, request: number, store: number, key: string, ts: Ts): string {
+function sent(region: RegionId, request: number, store: StoreId, key: string, ts: Ts): string {
   return `Region ${region}：store ${store} 为请求 ${request} 发送了 key ${key}（时间戳 ${formatTs(ts)}）`;
 }

@@ -1,3 +1,4 @@
+import type { RegionId, StoreId } from '../../../../../model/ids.ts';
 import { formatDuration } from '../../../../../model/time.ts';
 import { formatTs } from '../../../../../model/ts.ts';
 import type { Ts } from '../../../../../model/ts.ts';
@@ -71,7 +72,7 @@ function show(value: string | null): string {
   return quoted(value, '空');
 }
 
-function stamped(region: number, key: string, ts: Ts, store: number, term: number): string {
+function stamped(region: RegionId, key: string, ts: Ts, store: StoreId, term: number): string {
   return `Region ${region}：key ${key} 上时间戳为 ${formatTs(ts)} 的写入在任期 ${term} 进入 store ${store} 的日志，但分配时间戳时`;
 }
 
