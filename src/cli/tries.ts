@@ -140,7 +140,14 @@ function asText(document: ScenarioDoc, { report, columns, rows, alternatives }: 
     const heading = triesWordsEn.onRealCluster(report.tries[place]?.name ?? '');
     return escapeControlChars(`${heading}\n${runbookText(runbook, triesWordsEn.runbook)}`);
   });
-  const searched = report.search === null ? [] : triesWordsEn.searched(report.search);
+  const { search } = report;
+  const searched =
+    search === null
+      ? []
+      : [
+          ...triesWordsEn.searched(search),
+          ...(search.untried > 0 ? [triesWordsEn.untried(search.untried)] : []),
+        ];
   const hint = (report.search?.untried ?? 0) > 0 ? ['Add --all to test them.'] : [];
   const [from, to] = [report.atMs, report.untilMs].map((ms) => formatTimeToMs(ms * US_PER_MS));
   return [

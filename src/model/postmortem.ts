@@ -11,7 +11,6 @@ import type { CauseStatement, RootCauseStatement, WaitChainLink, WaitStatement }
 import type { CaveatStatement } from './words/caveats.ts';
 import type { FaultStatement } from './words/faults.ts';
 import type { Statement } from './words/index.ts';
-import type { OperatorStatement } from './words/operators.ts';
 import type { RegionIdsOrCount } from './words/outcome.ts';
 import type { PdIdleReason } from './words/pd-idle.ts';
 import type { RefusalStatement } from './words/refusals.ts';
@@ -72,9 +71,12 @@ export interface Response {
    * - `partial`: like `insufficient`, but the response undid one of the triggers.
    * - `unneeded`: the cluster recovers about as soon.
    * - `afterward`: the cluster had already recovered, so there was no rerun.
+   * - `repair`: like `afterward`, but the response undid one of the triggers.
    * - `untested`: there were too many responses to rerun.
    */
-  readonly effect: 'resolved' | 'insufficient' | 'partial' | 'unneeded' | 'afterward' | 'untested';
+  readonly effect: 'resolved' | 'insufficient' | 'partial' | 'unneeded' | 'afterward' | 'repair' | 'untested';
+  /** If the effect is `resolved`, a time at which the rerun was still unhealthy. */
+  readonly unhealthyAt?: SimTime;
 }
 
 /** `unconfirmed`: the cluster has been healthy since `at`, but not for long enough. `unaffected`: it was never unhealthy. */
@@ -88,6 +90,8 @@ export type KeyScope = RegionIdsOrCount | 'all';
 export interface WriteImpact {
   /** All writes that ended during the incident, or were still waiting at its end. */
   readonly count: number;
+  /** The same count in the run without the incident; null if that run does not cover the period. */
+  readonly normalCount: number | null;
   readonly failed: number;
   /** The delayed writes that were still waiting at the end of the incident. */
   readonly waiting: number;
@@ -103,6 +107,8 @@ export interface WriteImpact {
     readonly keys: KeyScope;
     /** The zones of the affected clients; empty if those of every zone were affected. */
     readonly zones: readonly ZoneId[];
+    /** The affected clients, if the cause was on their side and others were not affected; otherwise empty. */
+    readonly clients: readonly ProcessId[];
     readonly isOpen: boolean;
   } | null;
 }
@@ -129,6 +135,8 @@ export interface ReplicaImpact {
   readonly allRegions: number;
   /** When every Region had its replicas again; null if that never happened. */
   readonly until: SimTime | null;
+  /** True if PD rebuilt the replicas elsewhere, rather than their stores coming back. */
+  readonly isRebuilt: boolean;
   /** The stores that PD declared Down meanwhile, and when it did so for the first; null if there were none. */
   readonly down: { readonly at: SimTime; readonly stores: readonly StoreId[] } | null;
 }
@@ -146,6 +154,8 @@ export interface RootCause {
   readonly says: CauseStatement;
   readonly chain: readonly WaitChainLink[];
   readonly end: WaitEndKind;
+  /** When the cause began. */
+  readonly since: SimTime;
   /** The command that brought the cause about; null if none did directly. */
   readonly step: Step | null;
   /** The processes at the root that had stopped before the incident. */
@@ -154,6 +164,10 @@ export interface RootCause {
   readonly isRefusal: boolean;
   /** The Regions whose writes were blocked, or whose resolved ts held the checkpoint back; null if the cause is not about Regions. */
   readonly regions: KeyScope | null;
+  /** Those of `regions` that still held the checkpoint back from `at` on; null if all did until the end. */
+  readonly remaining: { readonly at: SimTime; readonly regions: RegionIdsOrCount } | null;
+  /** The other Regions of `leaders`, if they were spared only because no write was sent to them; otherwise null. */
+  readonly idleRegions: RegionIdsOrCount | null;
   /** The stores that were the leaders of `regions`, if the cause is at those stores. */
   readonly leaders: readonly StoreId[];
   /** The captures that replicated `regions`. */
@@ -177,6 +191,7 @@ export type Failover =
         | 'open-transaction'
         | 'overload'
         | 'single-meta'
+        | 'no-compute'
         | 'disaster'
         | 'manual';
     };
@@ -193,9 +208,9 @@ export type TimelineEntry = { readonly at: SimTime } & (
       readonly lastAt: SimTime;
     }
   | {
-      readonly is: 'operators';
-      readonly first: OperatorStatement;
-      readonly count: number;
+      readonly is: 'scheduled';
+      readonly task: PdTask;
+      readonly regions: RegionIdsOrCount;
       readonly lastAt: SimTime;
     }
   | {
@@ -212,9 +227,15 @@ export type TimelineEntry = { readonly at: SimTime } & (
       readonly ids: readonly string[];
     }
   | { readonly is: 'alert'; readonly alert: string }
-  | { readonly is: 'outage-ended' | 'shortage-ended' }
+  | { readonly is: 'outage-ended'; readonly endsWithWrite: boolean }
+  | { readonly is: 'shortage-ended' }
+  /** The etcd lease of a process that had crashed expired. The process may have been restarted since. */
+  | { readonly is: 'old-lease-expired'; readonly process: ProcessId }
   | { readonly is: 'recovered' | 'looks-recovered' | 'end' }
 );
+
+/** What PD's operators achieve in response to a failure or a command. */
+export type PdTask = 'rebuild' | 'drop' | 'drain' | 'transfer';
 
 export interface DataSafety {
   /** How many checks evaluated something. */
@@ -256,20 +277,43 @@ export type MetricSignal =
   | 'view-lag'
   | 'query-latency'
   | 'store-latency'
+  | 'apply-wait'
   | 'tso-latency'
+  | 'etcd-leader'
   | 'disconnected-stores'
   | 'down-stores'
   | 'down-peers';
 
+/** Processes that are still stopped when the run ends, and need the same repair. */
+export interface StoppedProcesses {
+  readonly is: 'stopped';
+  readonly processes: readonly ProcessId[];
+  /**
+   * - `pd-quorum`, `region-quorum`: PD or some Regions lack a quorum without them, so they cannot simply be replaced.
+   * - `zone`: they went down with their whole zone.
+   * - `earlier`: they were down before the incident.
+   */
+  readonly state: 'paused' | 'pd-quorum' | 'region-quorum' | 'zone' | 'earlier' | 'down';
+  readonly zone: ZoneId;
+}
+
 /** Something that is still in force when the run ends. */
 export type FollowUp =
   | { readonly is: 'fault'; readonly says: FaultStatement }
-  | { readonly is: 'stopped'; readonly health: 'down' | 'paused'; readonly processes: readonly ProcessId[] }
+  | StoppedProcesses
   | { readonly is: 'panicked'; readonly says: RootCauseStatement }
   | { readonly is: 'upstream-lost' | 'verify-data' }
   | { readonly is: 'paused-changefeed'; readonly changefeed: string }
   | { readonly is: 'blocked'; readonly says: WaitStatement }
-  | { readonly is: 'short'; readonly regions: number; readonly obstacle: PdIdleReason | null }
+  | {
+      readonly is: 'short';
+      readonly regions: RegionIdsOrCount;
+      readonly predatesIncident: boolean;
+      readonly obstacle: PdIdleReason | null;
+    }
+  /** Regions whose replicas have moved, so that they can no longer survive the loss of one zone. */
+  | { readonly is: 'zone-risk'; readonly regions: RegionIdsOrCount }
+  | { readonly is: 'evicted'; readonly store: StoreId; readonly canRollBack: boolean }
   | { readonly is: 'scale-in'; readonly stores: readonly StoreId[]; readonly obstacle: PdIdleReason | null }
   | { readonly is: 'lost-to-gc'; readonly changefeed: string }
   | { readonly is: 'side-effect'; readonly price: Price }

@@ -77,10 +77,14 @@ export type SearchScope = 'likely' | 'all';
 export interface SearchCounts {
   /** How many unlisted candidates help too, but less than the listed ones. */
   readonly weaker: number;
+  /** How many combinations help, but no more than one of their steps does alone. */
+  readonly redundant: number;
   readonly inVain: number;
   readonly untried: number;
   /** The commands of each candidate that `weaker` counts. */
   readonly weakerTries: readonly TimedActions[];
+  /** The commands of each candidate that `redundant` counts. */
+  readonly redundantTries: readonly TimedActions[];
   /** The commands of each candidate that `inVain` counts. */
   readonly inVainTries: readonly TimedActions[];
 }

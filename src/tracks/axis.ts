@@ -12,6 +12,8 @@ import type { Color } from './shapes.ts';
 export const AXIS_PX = 19;
 const LANES_MAX = 3;
 const US_PER_MIN = 60 * US_PER_S;
+/** From this time after an origin on, a tick is labeled in minutes and seconds, as in an incident report's text. */
+export const MINUTES_FROM_US = 10 * US_PER_MIN;
 const TICK_SPACING_PX = 84;
 /** With more actions than one for every so many pixels, they get no lines across the tracks. */
 const RULE_SPACING_PX = 24;
@@ -42,7 +44,12 @@ export function axisTicks(pen: Pen): { at: SimTime; label: string }[] {
   const decimals = ticks.length > 1 ? Math.max(0, 7 - String(stepUs).length) : 3;
   return ticks.map((us) => {
     const length = Math.abs(us);
-    const label = isInMinutes ? `${length / US_PER_MIN} min` : `${(length / US_PER_S).toFixed(decimals)} s`;
+    const hasMinutes = isInMinutes || (origin !== null && length >= MINUTES_FROM_US);
+    const restUs = hasMinutes ? length % US_PER_MIN : length;
+    const label = [
+      ...(hasMinutes ? [`${Math.floor(length / US_PER_MIN)} min`] : []),
+      ...(hasMinutes && restUs === 0 ? [] : [`${(restUs / US_PER_S).toFixed(decimals)} s`]),
+    ].join(' ');
     return { at: zero + us, label: origin === null ? label : `T${us < 0 ? '−' : '+'}${label}` };
   });
 }

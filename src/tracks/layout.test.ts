@@ -112,6 +112,11 @@ test('the healthy stores of a large cluster share a track, unless they are highl
   ]);
 });
 
+test('long after its origin, the axis counts in minutes and seconds', () => {
+  const layout = layoutTracks(TRACKS, { words, width: 860, origin: -1_796 * S });
+  expect(tracksToSvg(layout, { title: '' })).toMatch(/>T\+29 min 58 s<.*>T\+30 min<.*>T\+30 min 2 s</s);
+});
+
 test('keys and titles stay text in the SVG', () => {
   const svg = tracksToSvg(layoutTracks(TRACKS, { width: 1_000, words }), { title: '</title>' });
   expect(svg).toContain('<title>&lt;/title></title>');

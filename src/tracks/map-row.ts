@@ -87,7 +87,7 @@ function scaleOf(pen: Pen, map: RegionMap, measure: MapMeasure): (cell: number) 
   return (cell) => {
     const us = map.lags[cell] ?? -1;
     if (map.leaders[cell] === 0) return noLeader;
-    if (us < 0) return notCaptured;
+    if (us < 0) return pen.sheet.tracks.changefeed === null ? null : notCaptured;
     return isLate(us, cell) ? stepOf(us) : normal;
   };
 }

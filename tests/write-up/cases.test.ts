@@ -55,9 +55,14 @@ describe('a partition that an operator mitigates', () => {
       /Status: Mitigated.*T\+10 s ended the impact: evict leaders from store 3.*did not resolve it: kill capture B, then restart capture B \(T\+3\.0 s\)/s,
     );
     expect(sectionOf(report, 'Root cause')).toMatch(
-      /Store 3 was the leader of Regions 3 and 6.*capture B.*minimum over all Regions.*Nothing failed over/,
+      /Store 3 was the leader of Regions 3 and 6.*capture B.*blocked only Region \d.*minimum over all Regions.*Nothing failed over/,
     );
-    expect(sectionOf(report, 'Detection')).toContain('tikv_cdc_owner_checkpoint_ts_lag');
+    expect(sectionOf(report, 'Detection')).toMatch(
+      /runs TiKV-CDC.*above 10 min for 60 s in production, or above 60 s for 6.0 s.*tikv_cdc_owner_checkpoint_ts_lag/s,
+    );
+    expect(sectionOf(report, 'Timeline')).toContain('lease that capture B held before it went down expires');
+    expect(sectionOf(report, 'Timeline')).not.toMatch(/#2|operators/);
+    expect(sectionOf(report, 'Mitigation')).toMatch(/without it, service was still affected at T\+1\d/);
     expect(sectionOf(report, 'Mitigation')).toContain('add evict-leader-scheduler');
     expect(sectionOf(report, 'Follow-ups')).toMatch(
       /still active: network partition.*\n- Remove the evict-leader scheduler of store 3/,
@@ -95,7 +100,9 @@ test('a skipped wait is one row, no picture crosses it, and PD’s verdict follo
     expect.stringMatching(/^Skipped: .* 110 s/),
     expect.stringMatching(/^PD declares store 2 Down/),
   ]);
-  expect(sectionOf(report, 'Follow-ups')).toMatch(/store 2.* still down.*missing replicas of 2 Regions/s);
+  expect(sectionOf(report, 'Follow-ups')).toMatch(
+    /Restore AZ 2, where .*store 2.* still down.*full replication of Regions 1 and 2\./s,
+  );
   expect(sectionOf(report, 'Summary')).toMatch(
     /All 2 Regions became under-replicated.*PD declared store 2 Down at T\+1[67]\d/,
   );
@@ -107,14 +114,20 @@ test('a skipped wait is one row, no picture crosses it, and PD’s verdict follo
     [true, false],
     [false, true],
   ]);
+  expect(pictures[0]?.to).toBeLessThanOrEqual(skip[0].at);
 });
 
 test('two faults with a recovery between them are two incidents', () => {
   const report = reportOf(
     smallWith(19, '2s kill process=store-1', '6s restart process=store-1', '11s kill process=capture-a'),
   );
+  expect(sectionOf(report, 'Summary')).toMatch(
+    /^- Status: Recovered\. The run had 2 separate incidents, starting at T\+0 and T\+9\.0 s\. Service is back/,
+  );
   expect(partsOf(sectionOf(report, 'Summary'))).toEqual([
-    expect.stringMatching(/Store 1 crashed.*through Raft elections/s),
+    expect.stringMatching(
+      /Store 1 crashed.*through Raft elections.*fixed the cause later: restart store 1.*fully replicated again at T\+4\.0 s/s,
+    ),
     expect.stringMatching(/Capture A crashed.*through a capture failover/s),
   ]);
 });
@@ -133,19 +146,87 @@ test('a mitigation keeps its credit if another fault follows soon after the reco
 
 test('an outage that has not ended says so, and that it affects all keys', () => {
   const report = reportOf(smallWith(6, '2s kill process=store-1', '2s kill process=store-2'));
-  expect(report).toMatch(/^# .*\(store 1 and store 2 crashed\)/);
+  expect(report).toMatch(/^# .*\(stores 1 and 2 crashed\)/);
   expect(sectionOf(report, 'Summary')).toMatch(
-    /Status: Ongoing.*affecting all keys\. The outage had not ended/s,
+    /Status: Ongoing.*Writes to all keys had been unavailable.*lost their quorum.*Restart enough stores.*Unsafe Recovery/s,
   );
   expect(sectionOf(report, 'Root cause')).toContain('a majority');
+  expect(sectionOf(report, 'Impact')).toMatch(
+    /still blocked on \d+ writes? at the end, and had completed \d+ instead of the normal/,
+  );
+  expect(report).not.toMatch(/or replace|None of \d/);
+});
+
+test('PD members without a quorum must be restarted, not replaced', () => {
+  const cluster = { ...SMALL.cluster, pd: storyOf('a-store-dies').cluster.pd };
+  const report = reportOf(
+    changedScenario({ ...SMALL, cluster, untilUs: 10 * S }, ['2s kill process=pd-2', '2s kill process=pd-3']),
+  );
+  expect(sectionOf(report, 'Summary')).toMatch(/Root cause: .*quorum.*TSO.*Restore PD’s quorum.*pd-recover/s);
+  expect(sectionOf(report, 'Detection')).toContain('etcd_server_is_leader');
+  expect(report).not.toContain('or replace');
+});
+
+test('after PD has rebuilt a lost zone’s replicas elsewhere, the zone and the placement are left to do', () => {
+  const stores = [...SMALL.cluster.stores, { az: 'az-1' }];
+  const scenario = changedScenario(
+    { ...SMALL, cluster: { ...SMALL.cluster, stores, captures: [], changefeeds: [] }, untilUs: 16 * S },
+    ['2s killAz az=az-2'],
+    ['config.pd.maxStoreDownUs=6s', 'config.pd.schedulers=["joint-state-checker","rule-checker"]'],
+  );
+  const report = reportOf(scenario);
+  expect(sectionOf(report, 'Summary')).toMatch(
+    /Status: Recovered.*Root cause: AZ 2 lost power and took down store 2.*PD rebuilt the lost replicas/s,
+  );
+  expect(sectionOf(report, 'Follow-ups')).toMatch(/^- Restore AZ 2.*\n- Spread the replicas of Regions? \d/);
+  const html = reportOf(scenario, scenario.untilUs, 'html');
+  expect(html).toMatch(/<text[^>]*>PD declares store 2 Down/);
+  expect(html).not.toMatch(/<text[^>]*>[^<]*clock/);
+});
+
+test('a stalled worker: Regions without writes are spared, and the late repair is told', () => {
+  const cluster = { ...SMALL.cluster, splitKeys: ['m', '~1', '~2', '~3', '~4'] };
+  const script = [
+    '2s fault id=f fault=stall-lane process=store-1 lane=apply',
+    '4s evictLeader store=1',
+    '9s heal id=f',
+  ];
+  const report = reportOf(changedScenario({ ...SMALL, cluster, untilUs: 10 * S }, script));
+  expect(sectionOf(report, 'Root cause')).toMatch(
+    /leader of Region 1\. Store 1 was also the leader of Region 4, which received no writes/,
+  );
+  expect(sectionOf(report, 'Summary')).toMatch(
+    /fixed the cause later: unblock the apply worker on store 1 \(T\+7\.0 s\).*now that no fault is active/s,
+  );
+  expect(sectionOf(report, 'Detection')).toContain('tikv_raftstore_apply_wait_time_duration_secs');
+  expect(sectionOf(report, 'Timeline')).toContain('The last blocked write finishes');
+});
+
+test('a partition of one client names that client if there are others', () => {
+  const cluster = { ...SMALL.cluster, clients: 2 };
+  const script = ['2s fault id=f fault=cut-link from=client-1 to=store-1'];
+  expect(reportOf(changedScenario({ ...SMALL, cluster, untilUs: 6 * S }, script))).toContain(
+    'Writes from client-1 to Region 1',
+  );
 });
 
 test('the title names the fault that matters, and an alert is named with its time', () => {
   const views = changedScenario(
     { ...withLightLoad(storyOf('ckpt-whole-way'), 8), commands: [], untilUs: 10 * S },
-    [...['3s kill process=mv-compute-1', '3.5s pause process=mv-meta', '4s restart process=mv-compute-1']],
+    [
+      '3s kill process=mv-compute-1',
+      '3s kill process=mv-compute-2',
+      '4s pause process=mv-meta',
+      '5s restart process=mv-compute-1',
+      '5s restart process=mv-compute-2',
+    ],
   );
-  expect(reportOf(views)).toMatch(/^# Postmortem: .*views.* stalled \(mv-meta hung/);
+  const report = reportOf(views);
+  expect(report).toMatch(/^# Postmortem: .*materialized views.* stalled \(mv-meta hung/);
+  expect(sectionOf(report, 'Summary')).toMatch(
+    /after the last advance at T−.*Root cause: mv-compute-1 and mv-compute-2 were down.* Then mv-meta hung/s,
+  );
+  expect(report).not.toMatch(/No automatic failover|mv: /);
   expect(sectionOf(reportOf(storyOf('alerts-fire')), 'Detection')).toMatch(
     /\| T\+22\.5 s \| `tikv_cdc_min_resolved_ts_no_change_for_1m`/,
   );
@@ -159,7 +240,7 @@ test('a violated invariant leads the report', async () => {
   expect(code).toBe(1);
   expect(out).toMatch(/^# Postmortem: invariant violated \(safety rule R-FLUSH-LEADER was disabled\)/);
   expect(sectionOf(out, 'Impact')).toContain('Check linearizability failed');
-  expect(out).not.toContain('checks passed');
+  expect(out).not.toContain('invariants passed');
 });
 
 test('a pasted cluster is described with its real IDs', () => {
@@ -173,6 +254,17 @@ test('a pasted cluster is described with its real IDs', () => {
   );
   expect(sectionOf(report, 'Root cause')).toContain(
     `Store ${store} was the leader of ${writeUpWordsEn.regions(led)}.`,
+  );
+});
+
+test('damage from before the incident is marked as such', () => {
+  const stores = SMALL.cluster.stores.map((store, i) => ({ ...store, ...(i === 2 && { down: true }) }));
+  const script = ['0s kill process=store-3', '5s kill process=capture-a'];
+  const report = reportOf(
+    changedScenario({ ...SMALL, cluster: { ...SMALL.cluster, stores }, untilUs: 7 * S }, script),
+  );
+  expect(sectionOf(report, 'Follow-ups')).toMatch(
+    /store 3, which was already down before the incident.*capture A, which is still down.*Regions 1 and 2, under-replicated since before/s,
   );
 });
 
@@ -207,7 +299,11 @@ describe('the mitigations that were only simulated', () => {
     expect(sectionOf(report, 'Summary')).toContain('T+10 s ended the impact');
     const section = sectionOf(report, 'Simulated alternatives');
     expect(section).toContain(`| Evict leaders from store 3 | ${time} |`);
-    expect(section).toMatch(/applied at T\+2\.5 s.*Did not help: .*Pause changefeed cf-1/s);
+    expect(section).toMatch(/one mitigation at T\+2\.5 s.*Did not help: .*Pause changefeed cf-1/s);
+    expect(section).toContain(`recovers at T+${time}`);
+    expect(section).toContain('(TiKV-CDC has no such command) |');
+    expect(section).toMatch(/No better than one of its steps alone: Evict leaders from store 3, then pause/);
+    expect(section).not.toMatch(/Did not help: .*Evict leaders from store 3/);
     expect(report).not.toContain('at=');
   });
 
@@ -237,7 +333,11 @@ describe('the mitigations that were only simulated', () => {
       'a row',
     )[0].split(' | ');
     const summary = sectionOf(report, 'Summary');
-    for (const part of [`Resolved at T+${recovered}`, `lag reached ${lag}`, `unavailable for ${outage}`])
+    for (const part of [
+      `Resolved at T+${recovered}`,
+      `lag reached ${lag}`,
+      `unavailable for up to ${outage}`,
+    ])
       expect(summary).toContain(part);
     expect([whole, timelineOf(report)[0]?.at]).toEqual(['4.1 s', 2 * S]);
   });

@@ -18,7 +18,7 @@ import {
   writesOf,
 } from '../figures/recount.ts';
 import { withLightLoad } from '../light.ts';
-import { partOf } from '../matrix.ts';
+import { partOf, TEST_ALL } from '../matrix.ts';
 import { RUN_KINDS, type RunKind } from '../run-kinds.ts';
 import { AMOUNT, amountOf, originOf, partsOf, reportOf, sectionOf, timelineOf } from './reading.ts';
 
@@ -29,7 +29,7 @@ const SAMPLE_US = 100 * MS;
 /** A checkpoint is a timestamp from PD, whose clock can be this far from the run's. */
 const LAG_SLACK_US = 60 * MS;
 /** `RECOUNTS=20 npx vitest run tests/write-up/recounted.test.ts` draws more. */
-const SEEDS = Array.from({ length: Number(env['RECOUNTS'] ?? 1) }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: Number(env['RECOUNTS'] ?? (TEST_ALL ? 2 : 1)) }, (_, i) => i + 1);
 
 interface Case {
   readonly scenario: ScenarioDoc;
@@ -97,6 +97,7 @@ function traceOf(scenario: ScenarioDoc): TraceRecord[] {
   return records;
 }
 
+const OUTAGE_END = /^(Writes are available again|The last blocked write finishes)/;
 const is = (kinds: RegExp) => (event: TraceEvent) => kinds.test(event.kind);
 const isAdvance = is(/^(changefeed\.checkpoint|stream\.visible)$/);
 const isElection = (event: TraceEvent) => event.kind === 'raft.role-changed' && event.role === 'leader';
@@ -104,10 +105,10 @@ const isElection = (event: TraceEvent) => event.kind === 'raft.role-changed' && 
 const EVENTS_OF_ROWS: readonly (readonly [RegExp, (event: TraceEvent) => boolean])[] = [
   [/^(Fault|Operator): |under-replicated\.$/, is(/^(command\.applied|process\.crashed)$/)],
   [/^The leadership of /, isElection],
-  [/^PD finishes /, is(/^pd\.operator-finished$/)],
+  [/^PD (rebuilds|removes|takes|transfers) /, is(/^pd\.operator-finished$/)],
   [/^(Last advance|First advance|The lag) of /, isAdvance],
   [
-    /^Writes are available again/,
+    OUTAGE_END,
     (event) =>
       isElection(event) || is(/^(client\.(acked|failed|unknown|answered)|txn\.|command\.applied)/)(event),
   ],
@@ -116,9 +117,9 @@ const EVENTS_OF_ROWS: readonly (readonly [RegExp, (event: TraceEvent) => boolean
   [/ is elected PD leader/, is(/^pd\.elected$/)],
   [/ steps down as PD leader/, is(/^pd\.stepped-down$/)],
   [/ registers in etcd| loses its session/, is(/^capture\./)],
-  [/^The lease of /, is(/^etcd\.lease-expired$/)],
+  [/^The (lease of|etcd lease that) /, is(/^etcd\.lease-expired$/)],
   [/^Changefeed \S+ is now /, is(/^changefeed\.state-changed$/)],
-  [/: meta restarts | moves from /, is(/^stream\.(restarting|moved)$/)],
+  [/^The meta node tries to restart | moves from /, is(/^stream\.(restarting|moved)$/)],
 ];
 
 function expectTrueTimeline({ scenario, report, trace, until }: Case): void {
@@ -181,23 +182,38 @@ function expectTrueImpact(text: string, from: number, to: number, each: Case): v
     ).toBeLessThanOrEqual(amountOf(printed).slack + slackUs);
   const timesOf = (pattern: RegExp) => rows.filter((row) => pattern.test(row.text)).map(({ at }) => at);
 
-  check(String.raw`(None|\d+) of ([\d,]+) writes? failed`, (failed = '', count = '') => {
-    expect(Number(failed.replace('None', '0'))).toBe(own?.failed);
-    // A transaction has no record until it has its timestamp, so the trace lacks those that wait for PD.
-    expect(
-      Math.abs(
-        Number(count.replace(',', '')) - (own?.answered ?? 0) - (own?.failed ?? 0) - (own?.waiting ?? 0),
-      ),
-    ).toBeLessThanOrEqual(own?.slackUs === 0 ? 0 : 4);
+  const numberOf = (printed: string) => Number(printed.replaceAll(',', ''));
+  // A transaction has no record until it has its timestamp, so the trace lacks those that wait for PD.
+  const expectCount = (printed: string, count: number, slackUs?: number) =>
+    expect(Math.abs(numberOf(printed) - count), text).toBeLessThanOrEqual(slackUs === 0 ? 0 : 4);
+  const totalOf = (counts: typeof own) =>
+    (counts?.answered ?? 0) + (counts?.failed ?? 0) + (counts?.waiting ?? 0);
+  check(String.raw`[Nn]one of ([\d,]+) writes? failed`, (count = '') => {
+    expect(own?.failed).toBe(0);
+    expectCount(count, totalOf(own), own?.slackUs);
+  });
+  check(String.raw`Of ([\d,]+) writes?, ([\d,]+) failed`, (count = '', failed = '') => {
+    expect(numberOf(failed)).toBe(own?.failed);
+    expectCount(count, totalOf(own), own?.slackUs);
+  });
+  check(String.raw`had completed ([\d,]+)`, (count = '') =>
+    expectCount(count, own?.answered ?? 0, own?.slackUs),
+  );
+  check(String.raw`instead of the normal ([\d,]+)`, (count = '') =>
+    expectCount(count, totalOf(normal), normal?.slackUs),
+  );
+  check('took #, the same as without the incident', (printed = '') => {
+    expectAbout(printed, own?.slowestUs, own?.slackUs);
+    expectAbout(printed, normal?.slowestUs, normal?.slackUs);
   });
   check('(?:took|had taken|taking up to) #', (printed = '') =>
     expectAbout(printed, own?.slowestUs, own?.slackUs),
   );
-  check('compared with #', (printed = '') => expectAbout(printed, normal?.slowestUs, normal?.slackUs));
+  check('the slowest takes #', (printed = '') => expectAbout(printed, normal?.slowestUs, normal?.slackUs));
   check(
-    String.raw`unavailable for (?:a total of )?#(?: in (\d+) periods)?`,
+    String.raw`unavailable for (?:a total of )?(?:up to )?#(?: in (\d+) periods)?`,
     (printed = '', periods = '1') => {
-      const [starts, ends] = [timesOf(/become unavailable/), timesOf(/^Writes are available again/)];
+      const [starts, ends] = [timesOf(/become unavailable/), timesOf(OUTAGE_END)];
       const totalUs = starts.reduce((sum, start, i) => sum + (ends[i] ?? to) - start, 0);
       expect(starts).toHaveLength(Number(periods));
       // Waits for row locks count in the total too, but have no row in the timeline.
@@ -205,6 +221,15 @@ function expectTrueImpact(text: string, from: number, to: number, each: Case): v
         expect(amountOf(printed).us).toBeGreaterThan(totalUs - electionUs / 2);
       else expectAbout(printed, totalUs, starts.length * Math.max(2 * SAMPLE_US, electionUs / 5));
     },
+  );
+  check('(?<=no progress for .*) after the last advance at T#', (printed = '') =>
+    expect(
+      timelineOf(report).some(
+        ({ at, text: row }) =>
+          row.startsWith('Last advance') &&
+          Math.abs(at - origin - amountOf(printed).us) <= amountOf(printed).slack + MS,
+      ),
+    ).toBe(true),
   );
   check('Changefeed (\\S+) made no progress for #', (id, printed = '') => {
     const checkpoints = trace.flatMap(({ at, event }) =>
@@ -291,17 +316,17 @@ function expectNoContradictions({ scenario, report, trace, electionUs }: Case): 
   const count = (pattern: RegExp) => rows.filter(({ text }) => pattern.test(text)).length;
   const last = must(rows.at(-1), 'the end');
   const isOngoing = summary?.includes('Status: Ongoing') === true;
-  const isOutageOpen = count(/become unavailable/) > count(/^Writes are available again/);
+  const isOutageOpen = count(/become unavailable/) > count(OUTAGE_END);
   expect(last.text.includes('has not recovered')).toBe(isOngoing);
-  expect(impact?.includes('The outage had not ended')).toBe(isOutageOpen);
+  expect(impact?.includes('had been unavailable')).toBe(isOutageOpen);
   expect(isOngoing || !(isOutageOpen || impact?.includes('stall had not ended'))).toBe(true);
   expect(report.split('\n')[0]?.includes('writes unavailable')).toBe(count(/become unavailable/) > 0);
-  expect(followUps?.includes('missing replicas')).toBe(
+  expect(followUps?.includes('Restore full replication')).toBe(
     count(/under-replicated\.$/) > count(/^All Regions are fully/),
   );
   if (isOngoing) expect(followUps).not.toMatch(/^None/);
   if (summary?.includes('Status: Resolved') === true)
-    expect(followUps).not.toMatch(/still (down|hung|active)|missing replicas/);
+    expect(followUps).not.toMatch(/still (down|hung|active)|full replication/);
 
   // Every sentence of the summary's impact is in the Impact section, and so has been recounted.
   for (const [, line = ''] of summary?.matchAll(/^- Impact: (.*)$/gm) ?? [])
@@ -315,7 +340,7 @@ function expectNoContradictions({ scenario, report, trace, electionUs }: Case): 
     if (event.kind === 'process.started' || event.kind === 'process.resumed') stopped.delete(event.process);
   }
   const given = (kind: string) => scenario.commands.some((command) => command.do === kind);
-  expect(/still (down|hung)|with a panic/.test(followUps ?? '')).toBe(stopped.size > 0);
+  expect(/still (down|hung)|already down|with a panic/.test(followUps ?? '')).toBe(stopped.size > 0);
   expect(followUps?.includes('still active')).toBe(given('fault') && !given('heal'));
   expect(followUps?.includes('evict-leader scheduler')).toBe(given('evictLeader'));
 
@@ -331,9 +356,9 @@ function expectNoContradictions({ scenario, report, trace, electionUs }: Case): 
     expect(Math.abs(originOf(report) + us - at)).toBeLessThanOrEqual(slack);
     const nextAt = scenario.commands.find((command) => command.at >= at)?.at ?? last.at;
     const later = rows.filter((row) => row.at > at + MS && row.at < nextAt - 2 * electionUs);
-    expect(later.filter(({ text }) => /unavailable|available again|stall|^The lag of/.test(text))).toEqual(
-      [],
-    );
+    expect(
+      later.filter(({ text }) => /unavailable|available again|blocked write|stall|^The lag of/.test(text)),
+    ).toEqual([]);
     const { slowestUs } = countWrites(writesOf(trace), at, nextAt, Infinity);
     if (scenario.workload.every(({ kind }) => kind !== 'bank'))
       expect(slowestUs ?? 0).toBeLessThan(electionUs / 4);

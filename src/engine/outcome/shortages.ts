@@ -1,5 +1,6 @@
+import type { StoreId } from '../../model/ids.ts';
 import { replicaCountOf, rulesForRange } from '../../model/placement/rules.ts';
-import { staysVoter } from '../../model/region.ts';
+import { staysVoter, type Region } from '../../model/region.ts';
 import type { ReplicaShortage } from '../../model/shortage.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { World } from '../../sim/world.ts';
@@ -25,11 +26,9 @@ export function updatedShortages(
 ): readonly ReplicaShortage[] {
   const last = shortages.at(-1);
   const open = last?.until === null ? last : undefined;
-  const stopped = upstreamStores(world).flatMap(({ store, isUp }) =>
-    isUp && !store.diskLost ? [] : store.storeId,
-  );
+  const stopped = stoppedStoresOf(world);
   if (open === undefined && stopped.length === 0) return shortages;
-  const regions = countShortRegions(world, stopped);
+  const regions = underReplicatedRegionsOf(world, stopped).length;
   if (regions === (open?.regions ?? 0)) return shortages;
   if (open === undefined)
     return [...shortages, { since: world.now, until: null, regions, stores: stopped, isRepaired: false }];
@@ -40,7 +39,12 @@ export function updatedShortages(
   return shortages.with(-1, { ...open, regions, ...end });
 }
 
-function countShortRegions(world: World, stopped: readonly number[]): number {
+function stoppedStoresOf(world: World): StoreId[] {
+  return upstreamStores(world).flatMap(({ store, isUp }) => (isUp && !store.diskLost ? [] : store.storeId));
+}
+
+/** Returns the upstream Regions with fewer voters on running stores than their placement rules ask for. */
+export function underReplicatedRegionsOf(world: World, stopped = stoppedStoresOf(world)): Region[] {
   const { picture } = pdOf(world).state.patrol;
   const [ruleList, maxReplicas] = [picture.configuredRules([]), picture.maxReplicas];
   const regions = regionsOf(world);
@@ -49,5 +53,5 @@ function countShortRegions(world: World, stopped: readonly number[]): number {
     const voters = region.peers.filter((peer) => staysVoter(peer) && !stopped.includes(peer.storeId));
     return voters.length < (rules.length === 0 ? maxReplicas : replicaCountOf(rules));
   });
-  return shortRegions.length === 0 ? 0 : shortRegions.filter(regionExistsAmong(regions)).length;
+  return shortRegions.length === 0 ? [] : shortRegions.filter(regionExistsAmong(regions));
 }

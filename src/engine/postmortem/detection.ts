@@ -13,16 +13,25 @@ const LAG_METRICS = {
   'TiKV-CDC': 'tikv_cdc_owner_checkpoint_ts_lag',
 } as const satisfies Record<string, FamilyName>;
 
-/** Real metrics that Raftide does not export, as TiDB's alert rules and RisingWave's dashboard name them. */
+/** Real metrics that Raftide does not export, as the alert rules and dashboards of TiDB, TiKV, PD and RisingWave name them. */
 const METRICS = {
   'view-lag': 'last_committed_barrier_time',
   'query-latency': 'tidb_server_handle_query_duration_seconds',
   'store-latency': 'tikv_storage_engine_async_request_duration_seconds{type="write"}',
+  'apply-wait': 'tikv_raftstore_apply_wait_time_duration_secs',
+  'etcd-leader': 'etcd_server_is_leader',
   'tso-latency': 'pd_client_request_handle_requests_duration_seconds{type="tso"}',
   'disconnected-stores': 'pd_cluster_status{type="store_disconnected_count"}',
   'down-stores': 'pd_cluster_status{type="store_down_count"}',
   'down-peers': 'pd_regions_status{type="down-peer-region-count"}',
 } as const;
+
+const SLOW_STORE_CAUSES = [
+  'cause.disk-slow',
+  'cause.disk-stalled',
+  'cause.worker-stalled',
+  'cause.hot-region',
+];
 
 /** Returns the alerts that fired during the incidents, and the metrics in which a real cluster would show their impact. */
 export function detectionOf(incidents: readonly Incident[], { run, recorder, origin }: PlayedRun): Detection {
@@ -42,9 +51,12 @@ export function detectionOf(incidents: readonly Incident[], { run, recorder, ori
     'query-latency': isSql && hasSlowWrites,
     'tso-latency':
       isSql && writeCauses.some(({ chain }) => chain.some(([link]) => link.startsWith('via.pd'))),
+    'etcd-leader': causes.some(({ failover }) => failover?.is === 'no-pd-majority'),
     'store-latency': writeCauses.some(
-      ({ says: [kind] }) => kind === 'cause.disk-slow' || kind === 'cause.hot-region',
+      ({ says: [kind], chain }) =>
+        SLOW_STORE_CAUSES.includes(kind) && chain.every(([link]) => link !== 'via.pd'),
     ),
+    'apply-wait': causes.some(({ says }) => says[0] === 'cause.worker-stalled' && says[2] === 'apply'),
     'checkpoint-lag': incidents.some(({ lags }) => lags.some(({ kind }) => kind === 'changefeed')),
     'view-lag': causes.some(
       ({ blocked, chain }) => blocked === 'view' && chain.every(([link]) => link !== 'via.changefeed'),

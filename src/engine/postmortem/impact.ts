@@ -1,4 +1,6 @@
+import { isFailureCause } from '../../model/cause.ts';
 import { computeFigures } from '../../model/figure-table.ts';
+import type { ProcessId } from '../../model/ids.ts';
 import type { Incident, LagImpact, ReaderImpact, WriteImpact } from '../../model/postmortem.ts';
 import type { TimeRange } from '../../model/range.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
@@ -8,9 +10,9 @@ import { lastTroubleOf } from '../outcome/recovered.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import { clientProcesses } from '../servers/clients.ts';
 import { regionsOf } from '../servers/regions.ts';
+import { fromMs, sortedIds } from './numbers.ts';
 import { outagesIn, samplesUntil } from './periods.ts';
 import { keyScopeOf, realCountOf, type PlayedRun } from './played-run.ts';
-import { fromMs } from './recorder.ts';
 
 export type Impact = Pick<Incident, 'writes' | 'lags' | 'readers' | 'failedReads' | 'shortage'>;
 
@@ -45,36 +47,50 @@ function writeImpactOf(range: TimeRange, played: PlayedRun): WriteImpact {
   const normal = computeFigures(
     reference.meter.stretch(reference.run, Math.min(from, referenceEnd), Math.min(to, referenceEnd)),
   );
-  const outages = outagesIn(range, played);
   // Service also counts as abnormal while only readers suffer.
   const isWorse =
     (figures.failedWrites ?? 0) > (normal.failedWrites ?? 0) ||
     (figures.slowestWriteMs ?? 0) > DEGRADED_FACTOR * (normal.slowestWriteMs ?? 0) ||
     DEGRADED_FACTOR * (figures.writes ?? 0) < (normal.writes ?? 0) ||
     reference === recorder.recorded;
-  const unionOf = <T>(sets: readonly (ReadonlySet<T> | null)[]) =>
-    sets.includes(null) ? null : new Set(sets.flatMap((set) => [...(set ?? [])]));
-  const zones = unionOf(outages.map((outage) => outage.zones));
   return {
     count: figures.writes ?? 0,
+    normalCount: reference === recorder.recorded || referenceEnd < to ? null : normal.writes,
     failed: figures.failedWrites ?? 0,
     waiting: figures.waitingWrites ?? 0,
     slowestMs: figures.slowestWriteMs,
     normalSlowestMs: reference === recorder.recorded ? null : normal.slowestWriteMs,
     isDegraded: isWorse && lastTroubleOf(samplesUntil(final.samples, to), from, criteria).serviceAt !== null,
-    outage:
-      outages.length === 0
-        ? null
-        : {
-            totalMs: figures.withoutServiceMs ?? 0,
-            periods: outages.length,
-            keys: keyScopeOf(unionOf(outages.map(({ regions }) => regions)), run),
-            zones: clientProcesses(run.world).every(({ zone }) => zones?.has(zone) ?? true)
-              ? []
-              : [...(zones ?? [])].sort(),
-            isOpen: outages.some(({ until }) => until === null),
-          },
+    outage: outageOf(range, figures.withoutServiceMs ?? 0, played),
   };
+}
+
+function outageOf(range: TimeRange, totalMs: number, played: PlayedRun): WriteImpact['outage'] {
+  const { run } = played;
+  const outages = outagesIn(range, played);
+  if (outages.length === 0) return null;
+  const unionOf = <T>(sets: readonly (ReadonlySet<T> | null)[]) =>
+    sets.includes(null) ? null : new Set(sets.flatMap((set) => [...(set ?? [])]));
+  const zones = unionOf(outages.map((outage) => outage.zones));
+  const isEveryZone = zones === null || clientProcesses(run.world).every(({ zone }) => zones.has(zone));
+  return {
+    totalMs,
+    periods: outages.length,
+    keys: keyScopeOf(unionOf(outages.map(({ regions }) => regions)), run),
+    zones: isEveryZone ? [] : [...zones].sort(),
+    clients: isolatedClientsOf(range, played),
+    isOpen: outages.some(({ until }) => until === null),
+  };
+}
+
+/** Returns the clients at which every failure that blocked writes lay, such as one end of a partition; empty unless there are other clients. */
+function isolatedClientsOf({ from, to }: TimeRange, { run, recorder }: PlayedRun): ProcessId[] {
+  const all = clientProcesses(run.world).map(({ id }) => id);
+  const ofEachWait = recorder.waits
+    .filter((wait) => wait.what[0] === 'waiter.writes' && wait.to > from && wait.from <= to)
+    .flatMap(({ cause }) => (isFailureCause(cause) ? [all.filter((id) => cause.who.includes(id))] : []));
+  const clients = all.filter((id) => ofEachWait.some((own) => own.includes(id)));
+  return clients.length < all.length && ofEachWait.every((own) => own.length > 0) ? clients : [];
 }
 
 /** Returns what happened to the lag of a changefeed or view; null if it stayed normal. */
@@ -173,12 +189,13 @@ function shortageOf({ from, to }: TimeRange, { run, recorder }: PlayedRun): Inci
     regions: realCountOf(Math.max(...own.map(({ regions }) => regions)), run),
     allRegions: realCountOf(regionsOf(run.world).size, run),
     until: last.until,
+    isRebuilt: last.isRebuilt,
     down:
       down.length === 0
         ? null
         : {
             at: Math.min(...down.map(({ at }) => at)),
-            stores: [...new Set(down.map(({ store }) => store))].sort((a, b) => a - b),
+            stores: sortedIds(down.map(({ store }) => store)),
           },
   };
 }

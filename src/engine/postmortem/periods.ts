@@ -1,13 +1,13 @@
 import { isFailureCause } from '../../model/cause.ts';
-import type { Recovery, Step } from '../../model/postmortem.ts';
+import type { Incident, Recovery, Step } from '../../model/postmortem.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import type { HealthSample } from '../outcome/health.ts';
 import { lastTroubleOf } from '../outcome/recovered.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import type { WriteOutage } from './outages.ts';
 import type { PlayedRun } from './played-run.ts';
-import type { WriteOutage } from './recorder.ts';
 
 /** The part of a run that belongs to one incident: from its first fault to the next incident, or to the end of the run. */
 export interface IncidentPeriod extends TimeRange {
@@ -61,6 +61,14 @@ export function incidentPeriodsOf(played: PlayedRun): IncidentPeriod[] {
     .filter(isHarmful)
     .map(({ from }) => from);
   return periodsFrom(harmful.length === 0 ? [origin] : harmful.slice(0, INCIDENTS_MAX));
+}
+
+/** True if a time lies between the start of an incident that affected service and its recovery. */
+export function isDuringImpact(at: SimTime, incidents: readonly Incident[]): boolean {
+  return incidents.some(
+    ({ from, to, recovery }) =>
+      recovery.is !== 'unaffected' && at >= from && at < ('at' in recovery ? recovery.at : to),
+  );
 }
 
 export function isHarmful({ steps, recovery }: IncidentPeriod): boolean {

@@ -4,6 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Tracks } from '../../model/tracks.ts';
 import { skippedWaitsOf } from '../../scenario/document/load-pause.ts';
 import { tracksOf } from '../tracks/query.ts';
+import { isDuringImpact } from './periods.ts';
 import type { PlayedRun } from './played-run.ts';
 
 const PICTURES_MAX = 4;
@@ -26,7 +27,10 @@ export function picturesOf(facts: Facts, { run, recorder, criteria }: PlayedRun)
   const worst = facts.incidents.flatMap(({ lags }) => lags).find(({ kind }) => kind === 'changefeed');
   return pictureRangesOf(facts, criteria.electionUs).map((range) => {
     const picture = tracksOf(sources, { ...range, columns: COLUMNS, changefeed: worst?.id ?? null });
-    return { ...picture, marks: picture.marks.filter(({ command }) => !skipping.includes(command ?? -1)) };
+    const marks = picture.marks.filter(({ command }) => !skipping.includes(command ?? -1));
+    // Without a changefeed, the map shows only where a leader is missing.
+    const isMapBlank = picture.changefeed === null && picture.map?.leaders.includes(0) !== true;
+    return { ...picture, marks, map: isMapBlank ? null : picture.map };
   });
 }
 
@@ -35,26 +39,23 @@ function pictureRangesOf({ timeline, incidents, skips, until }: Facts, electionU
   const isOngoing = incidents.at(-1)?.recovery.is === 'ongoing';
   const times = timeline.flatMap(({ is, at }) => (is === 'skip' || (is === 'end' && !isOngoing) ? [] : at));
   const cuts = skips.map(({ from, to }) => Math.floor((from + to) / 2));
-  const isInTrouble = (at: SimTime) =>
-    incidents.some(
-      ({ from, to, recovery }) =>
-        recovery.is !== 'unaffected' && at >= from && at < ('at' in recovery ? recovery.at : to),
-    );
   const spans: { from: SimTime; to: SimTime }[] = [];
   for (const at of times) {
     const last = spans.at(-1);
     const isApart =
       last === undefined ||
       cuts.some((cut) => cut >= last.to && cut < at) ||
-      (at - last.to > QUIET_ELECTIONS * electionUs && !isInTrouble(last.to));
+      (at - last.to > QUIET_ELECTIONS * electionUs && !isDuringImpact(last.to, incidents));
     if (isApart) spans.push({ from: at, to: at });
     else last.to = at;
   }
+  // A margin stops at the edge of a skip. Only an event during the skip brings a picture into it.
+  const edges = [...cuts, ...skips.flatMap(({ from, to }) => [from, to])];
   return spans.slice(0, PICTURES_MAX).map(({ from, to }) => {
     const marginUs = Math.round(Math.max(MARGIN.elections * electionUs, MARGIN.share * (to - from)));
     return {
-      from: Math.max(0, from - marginUs, ...cuts.filter((cut) => cut < from)),
-      to: Math.min(until, to + marginUs, ...cuts.filter((cut) => cut >= to)),
+      from: Math.max(0, from - marginUs, ...edges.filter((edge) => edge < from)),
+      to: Math.min(until, to + marginUs, ...edges.filter((edge) => edge > to)),
     };
   });
 }

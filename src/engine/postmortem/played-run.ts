@@ -9,6 +9,7 @@ import type { Run } from '../run/run.ts';
 import { regionsOf } from '../servers/regions.ts';
 import type { PlayedTry } from '../tries/played-try.ts';
 import type { RecordedRun } from '../tries/recorded-run.ts';
+import { sortedIds } from './numbers.ts';
 import type { IncidentRecorder } from './recorder.ts';
 import type { Role } from './steps.ts';
 
@@ -27,7 +28,7 @@ export interface PlayedRun {
 
 /** Returns Regions as a sentence names them: by ID, or by the number of real Regions that they represent in a sampled cluster. */
 export function namedRegions(regions: Iterable<RegionId>, { scenario }: Run): RegionIdsOrCount {
-  const ids = [...new Set(regions)].sort((a, b) => a - b);
+  const ids = sortedIds(regions);
   const count = ids.reduce<number>((sum, id) => sum + realRegionCountOf(scenario, id), 0);
   return count === ids.length ? ids : count;
 }

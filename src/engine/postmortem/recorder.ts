@@ -1,8 +1,9 @@
 import { must } from '../../base/assert.ts';
 import { currentWaitsOf, type WaiterWithCause } from '../../model/cause.ts';
-import type { ProcessId, RegionId, StoreId, ZoneId } from '../../model/ids.ts';
-import { isLockWaitGap, type Gap, type Outcome, type ReadGap } from '../../model/outcome.ts';
-import { US_PER_MS, type SimTime } from '../../model/time.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import type { Gap, Outcome, ReadGap } from '../../model/outcome.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import { regionsHoldingBack } from '../causes/changefeed.ts';
@@ -10,10 +11,13 @@ import { CauseSearchContext } from '../causes/search-context.ts';
 import { slowWritesCause } from '../causes/slow-writes.ts';
 import { WriteAndLagJournal } from '../journal/journal.ts';
 import { mayChangeShortage } from '../outcome/shortages.ts';
+import { pdRegionOfKey } from '../servers/pd.ts';
 import { upstreamStores } from '../servers/regions.ts';
 import { storeProcess } from '../servers/stores.ts';
 import { TrackRecorder } from '../tracks/recorder.ts';
 import type { RecordedRun } from '../tries/recorded-run.ts';
+import { fromMs } from './numbers.ts';
+import { outagesOf, type WriteOutage } from './outages.ts';
 import { StoreLivenessLog } from './store-liveness.ts';
 
 /** A period in which every search found the same cause for the same waiter. */
@@ -23,16 +27,8 @@ export interface WaitPeriod extends WaiterWithCause {
   /** The blocked Regions, each with its leader if the cause is at that store. */
   readonly regions: Map<RegionId, StoreId | null>;
   readonly captures: Set<ProcessId>;
-}
-
-/** A period in which some keys were unavailable throughout. It is the union of the overlapping gaps in service. */
-export interface WriteOutage {
-  readonly from: SimTime;
-  readonly until: SimTime | null;
-  /** Null if all keys were affected. */
-  readonly regions: ReadonlySet<RegionId> | null;
-  /** Null if clients in any zone were affected. */
-  readonly zones: ReadonlySet<ZoneId> | null;
+  /** The Regions whose leader was at the cause, each with whether a write has been sent to it since the cause began. */
+  readonly exposed: Map<RegionId, boolean>;
 }
 
 /** A period in which Regions lacked a replica, dated by the events that began and ended it instead of by the samples that noticed them. */
@@ -41,6 +37,7 @@ export interface Shortage {
   until: SimTime | null;
   /** The most Regions that lacked a replica at one time. */
   regions: number;
+  isRebuilt: boolean;
 }
 
 const KEPT_KINDS: ReadonlySet<TraceKind> = new Set([
@@ -66,8 +63,6 @@ const KEPT_KINDS: ReadonlySet<TraceKind> = new Set([
 /** The most trace records kept of each kind, and the most periods of waits. */
 const KEPT_MAX = 20_000;
 
-export const fromMs = (ms: number): SimTime => Math.round(ms * US_PER_MS);
-
 /** Watches a run from its start, and keeps what an incident report needs and the run itself forgets. */
 export class IncidentRecorder {
   /** The notable trace records. Of Raft's role changes, only those to leader are kept. */
@@ -87,6 +82,7 @@ export class IncidentRecorder {
   private readonly counts = new Map<TraceKind, number>();
   /** Each Region's leaders so far, the latest last. */
   private readonly leaders = new Map<RegionId, { readonly store: StoreId; readonly since: SimTime }[]>();
+  private readonly writtenAt = new Map<RegionId, SimTime>();
   private open = new Map<string, WaitPeriod>();
   private slowdown: { readonly at: SimTime; readonly wait: WaiterWithCause | null } | null = null;
   private replicasChangedAt: SimTime = 0;
@@ -108,6 +104,9 @@ export class IncidentRecorder {
     run.onWrite = (event) => {
       onWrite?.(event);
       health.noteWrite(event);
+      const region =
+        event.is === 'began' ? pdRegionOfKey(encodeRawKey(event.key), 'upstream', run.world) : null;
+      if (region !== null) this.writtenAt.set(region.id, event.at);
     };
     run.onStep = () => {
       onStep?.();
@@ -129,29 +128,12 @@ export class IncidentRecorder {
     };
   }
 
-  /** The periods in which writes were unavailable, in order. Waits for row locks do not count. */
+  /** The periods in which writes were unavailable, in order. */
   get outages(): WriteOutage[] {
-    const gaps = [
+    return outagesOf([
       ...this.endedGaps.values(),
       ...this.outcome.service.gaps.filter(({ untilMs }) => untilMs === null),
-    ];
-    const groups: { gaps: Gap[]; untilMs: number }[] = [];
-    for (const gap of gaps.filter((each) => !isLockWaitGap(each)).sort((a, b) => a.fromMs - b.fromMs)) {
-      const [last, untilMs] = [groups.at(-1), gap.untilMs ?? Infinity];
-      if (last === undefined || gap.fromMs > last.untilMs) groups.push({ gaps: [gap], untilMs });
-      else {
-        last.gaps.push(gap);
-        last.untilMs = Math.max(last.untilMs, untilMs);
-      }
-    }
-    return groups.map(({ gaps: own, untilMs }) => ({
-      from: fromMs(own[0]?.fromMs ?? 0),
-      until: untilMs === Infinity ? null : fromMs(untilMs),
-      regions: own.some(({ regions }) => regions.length === 0)
-        ? null
-        : new Set(own.flatMap(({ regions }) => regions)),
-      zones: own.some(({ zone }) => zone === null) ? null : new Set(own.flatMap(({ zone }) => zone ?? [])),
-    }));
+    ]);
   }
 
   /** Finds what is waiting now, and why. Call it at the end of the run, since the last sample may be earlier. */
@@ -193,10 +175,11 @@ export class IncidentRecorder {
       const crash = this.records.findLast(
         ({ event }) => event.kind === 'command.applied' || event.kind === 'process.crashed',
       );
-      this.shortages.push({ from: crash?.at ?? sampled.since, until: null, regions: 0 });
+      this.shortages.push({ from: crash?.at ?? sampled.since, until: null, regions: 0, isRebuilt: false });
     }
     const own = must(this.shortages.at(-1), 'a shortage');
     own.regions = Math.max(own.regions, sampled.regions);
+    own.isRebuilt = sampled.isRepaired;
     if (sampled.until !== null) own.until ??= this.replicasChangedAt;
   }
 
@@ -216,13 +199,21 @@ export class IncidentRecorder {
     const { now } = ctx.world;
     const key = `${what[0] === 'waiter.writes' ? what[0] : what.join()} ${cause.says.join()} ${cause.end}`;
     const known = this.open.get(key) ?? before.get(key);
-    const period = known ?? { ...wait, from: now, to: now, regions: new Map(), captures: new Set() };
+    const period = known ?? {
+      ...wait,
+      from: now,
+      to: now,
+      regions: new Map(),
+      captures: new Set(),
+      exposed: new Map(),
+    };
     this.open.set(key, period);
     period.to = now;
     const add = (region: RegionId) => {
       if (!period.regions.has(region)) period.regions.set(region, this.blamedLeader(region, wait));
     };
     if (what[0] === 'waiter.writes' && typeof what[1] !== 'number') for (const region of what[1]) add(region);
+    if (what[0] === 'waiter.writes') this.noteExposedRegions(period);
     if (known !== undefined) return;
     this.changedAt = now;
     if (this.waits.length < KEPT_MAX) this.waits.push(period);
@@ -232,6 +223,12 @@ export class IncidentRecorder {
       add(region);
       period.captures.add(capture);
     }
+  }
+
+  private noteExposedRegions({ cause, exposed }: WaitPeriod): void {
+    for (const [region, leaders] of this.leaders)
+      if (cause.who.includes(storeProcess(must(leaders.at(-1), 'a leader').store, this.recorded.run.world)))
+        exposed.set(region, (this.writtenAt.get(region) ?? -1) >= fromMs(cause.sinceMs));
   }
 
   /** Returns the store at the root of a wait that has been the Region's leader since that cause began; null if there is none. */

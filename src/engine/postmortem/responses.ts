@@ -43,10 +43,9 @@ export function* responsesOf(
   played: PlayedRun,
   snapshots: Snapshots,
 ): Generator<SimTime, Response[]> {
-  const shortfallOf = (steps: readonly Step[]) =>
-    steps.some((step) => triggers.some((trigger) => undoes(step.command, trigger.command)))
-      ? 'partial'
-      : 'insufficient';
+  const isRepair = (steps: readonly Step[]) =>
+    steps.some((step) => triggers.some((trigger) => undoes(step.command, trigger.command)));
+  const shortfallOf = (steps: readonly Step[]) => (isRepair(steps) ? 'partial' : 'insufficient');
   if (!('at' in recovery))
     return attempts.map((steps) => ({
       steps,
@@ -57,25 +56,30 @@ export function* responsesOf(
     const { at } = steps[0].command;
     const [later, snapshot] = [responses[0]?.effect, snapshots.get(at)];
     let effect: Response['effect'];
-    if (at >= recovery.at) effect = 'afterward';
+    let unhealthyAt: SimTime | null = null;
+    if (at >= recovery.at) effect = isRepair(steps) ? 'repair' : 'afterward';
     else if (responses.some((each) => each.effect === 'resolved')) effect = shortfallOf(steps);
     else if (later === 'untested' || snapshot === undefined) effect = 'untested';
     else {
       const dropped = [steps, ...responses.map((each) => each.steps)].flat().map(({ command }) => command);
-      effect = (yield* recoversWithout(dropped, snapshot, recovery.at, played)) ? 'unneeded' : 'resolved';
+      unhealthyAt = yield* troubleWithout(dropped, snapshot, recovery.at, played);
+      effect = unhealthyAt === null ? 'unneeded' : 'resolved';
     }
-    responses.unshift({ steps, effect });
+    responses.unshift({ steps, effect, ...(unhealthyAt !== null && { unhealthyAt }) });
   }
   return responses;
 }
 
-/** True if the run, continued from `snapshot` without some commands, recovers at most half an election timeout after `recoveredAt`. */
-function* recoversWithout(
+/**
+ * Continues the run from `snapshot` without some commands. Returns a time at which it is still unhealthy, or null if it recovers at most
+ * half an election timeout after `recoveredAt`.
+ */
+function* troubleWithout(
   dropped: readonly ScenarioCommand[],
   snapshot: RecordedRun,
   recoveredAt: SimTime,
   { run: { scenario }, criteria }: PlayedRun,
-): Generator<SimTime, boolean> {
+): Generator<SimTime, SimTime | null> {
   const { electionUs } = criteria;
   const deadline = recoveredAt + electionUs / 2;
   const untilUs = recoveredAt + HOLD_ELECTIONS * electionUs;
@@ -93,7 +97,7 @@ function* recoversWithout(
   for (let to = deadline + electionUs / 2; to <= untilUs; to += electionUs) {
     yield* rerun.playTo(Math.floor(to));
     const { lagAt, serviceAt } = lastTroubleOf(rerun.health.samples, deadline, criteria);
-    if ((lagAt ?? serviceAt) !== null) return false;
+    if ((lagAt ?? serviceAt) !== null) return Math.max(lagAt ?? 0, serviceAt ?? 0);
   }
-  return true;
+  return null;
 }

@@ -9,12 +9,15 @@ import {
 import type { Failover, RootCause, Step } from '../../model/postmortem.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
+import { usesRawKeys } from '../../scenario/document/rawkv-lag.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 import type { Run } from '../run/run.ts';
+import { regionsOf } from '../servers/regions.ts';
 import { HEALTHY_LAG_CAUSES } from '../waterfall/lag.ts';
 import type { Impact } from './impact.ts';
-import { keyScopeOf, type PlayedRun } from './played-run.ts';
-import { fromMs, type WaitPeriod } from './recorder.ts';
+import { fromMs, sortedIds } from './numbers.ts';
+import { keyScopeOf, namedRegions, type PlayedRun } from './played-run.ts';
+import type { WaitPeriod } from './recorder.ts';
 
 const BLOCKED = {
   'waiter.writes': 'writes',
@@ -103,8 +106,9 @@ function rootCauseOf(
   blocked: RootCause['blocked'],
   group: readonly WaitPeriod[],
   { from }: TimeRange,
-  { run, steps }: PlayedRun,
+  played: PlayedRun,
 ): RootCause {
+  const { run, steps } = played;
   const [longest] = group.toSorted((a, b) => b.to - b.from - (a.to - a.from));
   const { cause, refused, what } = must(longest, 'a period');
   const regions = group.flatMap((period) => [...period.regions]);
@@ -116,28 +120,63 @@ function rootCauseOf(
   return {
     blocked,
     ids: [...new Set(group.flatMap((period) => (typeof period.what[1] === 'string' ? period.what[1] : [])))],
-    says: mergedSays(cause, group),
+    says: mergedSays(cause, group, played),
     chain: cause.chain,
     end: cause.end,
+    since: fromMs(cause.sinceMs),
     step: stepBehind(cause, steps),
     stoppedEarlier: cause.who.filter(
       (id) => run.world.process(id).health !== 'up' && run.world.process(id).stoppedAt < from,
     ),
     isRefusal: refused === true,
     regions: ids.size === 0 && !isAllKeys ? null : keyScopeOf(isAllKeys ? null : ids, run),
+    remaining: blocked === 'changefeed' ? remainingRegionsOf(group, ids.size, run) : null,
+    idleRegions: idleRegionsOf(group, run),
     leaders:
       areAllAtLeaders && failover?.is !== 'no-majority'
-        ? [...new Set(leaders.flatMap(([, store]) => store ?? []))].sort((a, b) => a - b)
+        ? sortedIds(leaders.flatMap(([, store]) => store ?? []))
         : [],
     captures: [...new Set(group.flatMap(({ captures }) => [...captures]))].sort(),
     failover,
   };
 }
 
-/** If the cause is a stopped process, returns it with all the processes that stopped at the same time and caused a wait too. */
-function mergedSays({ says }: Cause, group: readonly WaitPeriod[]): CauseStatement {
+/** Returns the Regions that were still blocked when a wait last resumed, if they are fewer than `count`. */
+function remainingRegionsOf(group: readonly WaitPeriod[], count: number, run: Run): RootCause['remaining'] {
+  const at = Math.max(...group.map(({ from }) => from));
+  const ids = new Set(group.flatMap(({ to, regions }) => (to >= at ? [...regions.keys()] : [])));
+  return ids.size === 0 || ids.size === count ? null : { at, regions: namedRegions(ids, run) };
+}
+
+/** Returns the unblocked Regions whose leader was at the cause, provided that none of them received a write. */
+function idleRegionsOf(group: readonly WaitPeriod[], run: Run): RootCause['idleRegions'] {
+  // The recorder sees only one key of a transaction.
+  if (!usesRawKeys(run.scenario)) return null;
+  const spared = group
+    .flatMap(({ exposed }) => [...exposed])
+    .filter(([id]) => group.every(({ regions }) => !regions.has(id)));
+  if (spared.length === 0 || spared.some(([, isWritten]) => isWritten)) return null;
+  const existing = regionsOf(run.world);
+  const ids = spared.flatMap(([id]) => (existing.has(id) ? id : []));
+  return ids.length === 0 ? null : namedRegions(ids, run);
+}
+
+/** If the cause is a stopped process, returns it with all the processes that stopped at the same time and caused a wait or a restart of views. */
+function mergedSays(
+  { says, sinceMs }: Cause,
+  group: readonly WaitPeriod[],
+  { recorder, steps }: PlayedRun,
+): CauseStatement {
   if (says[0] !== 'cause.down' && says[0] !== 'cause.paused') return says;
-  return [says[0], [...new Set(group.flatMap(({ cause }) => cause.who))].sort().join(', ')];
+  const killed = steps.flatMap(({ command }) =>
+    command.do === 'kill' && command.at === fromMs(sinceMs) ? (command.process ?? []) : [],
+  );
+  const isOfViews = says[0] === 'cause.down' && group[0]?.what[0] === 'waiter.view';
+  const culprits = recorder.records.flatMap(({ event }) =>
+    isOfViews && event.kind === 'stream.restarting' && killed.includes(event.culprit) ? event.culprit : [],
+  );
+  const processes = new Set([...group.flatMap(({ cause }) => cause.who), ...culprits]);
+  return [says[0], [...processes].sort().join(', ')];
 }
 
 /** Returns what the cluster had to wait for to get around a cause, or why it could not. Null if the cause is a step of a recovery. */
@@ -175,8 +214,11 @@ function whyNoFailover(cause: Cause, { world }: Run): Exclude<Failover, { timeou
   if (has('via.pd-majority')) return 'no-pd-majority';
   if (has('via.majority')) return 'no-majority';
   if (has('via.sink')) return 'downstream';
-  if (isRoot('cause.down', 'cause.paused'))
-    return cause.who.some((id) => world.process(id).kind === 'stream-meta') ? 'single-meta' : 'manual';
+  if (isRoot('cause.down', 'cause.paused')) {
+    const kinds = cause.who.map((id) => world.process(id).kind);
+    if (kinds.includes('stream-meta')) return 'single-meta';
+    return kinds.includes('stream-compute') ? 'no-compute' : 'manual';
+  }
   const isAtLeader =
     ['via.resolved-ts', 'via.region', 'via.lock'].some(has) && !has('via.pd') && !has('via.leader');
   return isAtLeader && cause.fault !== null ? 'leader-kept' : 'manual';

@@ -1,10 +1,13 @@
 import { must } from '../../base/assert.ts';
 import { actionStatement } from '../../model/actions/index.ts';
-import type { Incident, LagImpact, Postmortem, TimelineEntry } from '../../model/postmortem.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { Incident, LagImpact, PdTask, Postmortem, TimelineEntry } from '../../model/postmortem.ts';
 import { US_PER_MS, type SimTime } from '../../model/time.ts';
 import type { RecordOf, TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { OperatorStatement } from '../../model/words/operators.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
-import { outagesIn } from './periods.ts';
+import { sortedIds } from './numbers.ts';
+import { isDuringImpact, outagesIn } from './periods.ts';
 import { keyScopeOf, namedRegions, realCountOf, type PlayedRun } from './played-run.ts';
 import { commandWithId } from './steps.ts';
 
@@ -16,12 +19,20 @@ const DESCRIBED_ELSEWHERE: readonly TraceKind[] = [
   ...(['command.applied', 'command.refused', 'fault.began', 'fault.healed'] as const),
   ...(['raft.role-changed', 'pd.operator-finished', 'check.violated'] as const),
 ];
-/** The operators with which PD reacts to a failure or to an operator's command. Those that only balance the load are left out. */
-const REPAIR_OPERATORS = /-(?:down|offline|missing)-replica$|\.evict-leader$|\.leader-by-rule$/;
+/** The PD operators that respond to a failure or a command. Those that only balance the load are left out. */
+const PD_TASKS: Readonly<Partial<Record<OperatorStatement[0], PdTask>>> = {
+  'operator.replace-down-replica': 'rebuild',
+  'operator.add-missing-replica': 'rebuild',
+  'operator.remove-down-replica': 'drop',
+  'operator.replace-offline-replica': 'drain',
+  'operator.remove-offline-replica': 'drain',
+  'operator.evict-leader': 'transfer',
+  'operator.leader-by-rule': 'transfer',
+};
 /** The kinds of entry that a long timeline drops first, in that order. */
 const DISPENSABLE: readonly TimelineEntry['is'][][] = [
-  ['elected', 'operators'],
-  ['event', 'refused'],
+  ['elected', 'scheduled'],
+  ['event', 'old-lease-expired', 'refused'],
   ['stall-began', 'stall-ended', 'caught-up'],
   ['outage-began', 'outage-ended', 'shortage-began', 'shortage-ended'],
   ['step'],
@@ -45,7 +56,7 @@ export function timelineOf(facts: Facts, played: PlayedRun): Pick<Postmortem, 't
     ...refusalsIn(records, played),
     ...eventsIn(records, played),
     ...electionsIn(records, facts.incidents, played),
-    ...repairsIn(records, from, played),
+    ...repairsIn(records, from, facts.incidents, played),
     ...facts.incidents.flatMap((incident) => [
       ...outageEntriesOf(incident, played),
       ...lagEntriesOf(incident.lags),
@@ -120,16 +131,21 @@ function eventsIn(records: readonly TraceRecord[], played: PlayedRun): TimelineE
     ...burstsOf(notable, ({ event }) => JSON.stringify(event), played).map(({ all }) => all),
     ...violations.values(),
   ];
-  return repeated.flatMap(([first, ...others]) =>
-    first === undefined
-      ? []
-      : {
-          is: 'event',
-          at: first.at,
-          event: first.event,
-          repeats: others.length,
-          lastAt: (others.at(-1) ?? first).at,
-        },
+  return repeated.flatMap(([first, ...others]): TimelineEntry[] => {
+    if (first === undefined) return [];
+    const { at, event } = first;
+    if (event.kind === 'etcd.lease-expired' && hasJustCrashed(event.owner, at, played))
+      return [{ is: 'old-lease-expired', at, process: event.owner }];
+    return [{ is: 'event', at, event, repeats: others.length, lastAt: (others.at(-1) ?? first).at }];
+  });
+}
+
+/** True if a process has crashed so recently that a lease that expires now dates from before the crash. */
+function hasJustCrashed(process: ProcessId, at: SimTime, { run, recorder }: PlayedRun): boolean {
+  // etcd notices an expired lease with a delay, and renews all leases when it elects a leader.
+  const withinUs = 2 * run.scenario.config.ticdc.sessionTtlUs;
+  return ofKind(recorder.records, 'process.crashed').some(
+    (crash) => crash.event.process === process && crash.at < at && at - crash.at <= withinUs,
   );
 }
 
@@ -140,12 +156,7 @@ function electionsIn(
   played: PlayedRun,
 ): TimelineEntry[] {
   const elections = ofKind(records, 'raft.role-changed').filter(
-    ({ at, by }) =>
-      played.run.world.process(by).cluster === 'upstream' &&
-      incidents.some(
-        ({ from, to, recovery }) =>
-          recovery.is !== 'unaffected' && at > from && at <= ('at' in recovery ? recovery.at : to),
-      ),
+    ({ at, by }) => played.run.world.process(by).cluster === 'upstream' && isDuringImpact(at, incidents),
   );
   return burstsOf(elections, () => '', played).map(({ all, at, lastAt }) => ({
     is: 'elected',
@@ -155,15 +166,24 @@ function electionsIn(
       all.map(({ event }) => event.region),
       played.run,
     ),
-    stores: [...new Set(all.map(({ event }) => event.store))].sort((a, b) => a - b),
+    stores: sortedIds(all.map(({ event }) => event.store)),
   }));
 }
 
 /** Returns what PD made of failed stores: their states, and the operators that moved replicas and leaders off them. */
-function repairsIn(records: readonly TraceRecord[], from: SimTime, played: PlayedRun): TimelineEntry[] {
-  const operators = ofKind(records, 'pd.operator-finished').filter(({ event }) =>
-    REPAIR_OPERATORS.test(event.says[0]),
-  );
+function repairsIn(
+  records: readonly TraceRecord[],
+  from: SimTime,
+  incidents: readonly Incident[],
+  played: PlayedRun,
+): TimelineEntry[] {
+  const operators = ofKind(records, 'pd.operator-finished').flatMap(({ at, event: { says, region } }) => {
+    const task = PD_TASKS[says[0]];
+    // During the impact, every change of leader has an entry already.
+    return task === undefined || (task === 'transfer' && isDuringImpact(at, incidents))
+      ? []
+      : { at, task, region };
+  });
   const changes = played.recorder.liveness.changes.filter(({ at }) => at >= from).sort((a, b) => a.at - b.at);
   return [
     ...burstsOf(changes, ({ state }) => state, played).map(
@@ -172,22 +192,25 @@ function repairsIn(records: readonly TraceRecord[], from: SimTime, played: Playe
         at,
         lastAt,
         state,
-        stores: [...new Set(all.map(({ store }) => store))].sort((a, b) => a - b),
+        stores: sortedIds(all.map(({ store }) => store)),
       }),
     ),
-    ...burstsOf(operators, ({ event }) => event.says[0], played).map(
-      ({ first, all, at, lastAt }): TimelineEntry => ({
-        is: 'operators',
+    ...burstsOf(operators, ({ task }) => task, played).map(
+      ({ first: { task }, all, at, lastAt }): TimelineEntry => ({
+        is: 'scheduled',
         at,
         lastAt,
-        first: first.event.says,
-        count: all.length,
+        task,
+        regions: namedRegions(
+          all.map(({ region }) => region),
+          played.run,
+        ),
       }),
     ),
   ];
 }
 
-/** Returns the time of the election or command that ended an outage, if a sample has noticed its end. Any other end is that of a write. */
+/** Returns the time of the election or command that ended an outage, if only a sample has noticed its end. */
 function eventBehind(until: SimTime, { recorder }: PlayedRun): SimTime {
   if (until % SAMPLE_INTERVAL_US !== 0) return until;
   const record = recorder.records.findLast(
@@ -199,7 +222,7 @@ function eventBehind(until: SimTime, { recorder }: PlayedRun): SimTime {
 
 function outageEntriesOf(incident: Incident, played: PlayedRun): TimelineEntry[] {
   const { run, criteria, steps } = played;
-  return outagesIn(incident, played).flatMap(({ from, until, regions }): TimelineEntry[] => {
+  return outagesIn(incident, played).flatMap(({ from, until, regions, endsWithWrite }): TimelineEntry[] => {
     // An outage is noticed by a sample or by the first write that it blocks, and that write may have been in flight when the fault struck.
     const noticeUs = Math.max(2 * SAMPLE_INTERVAL_US, criteria.electionUs / 5);
     const fault = steps.findLast(
@@ -215,8 +238,8 @@ function outageEntriesOf(incident: Incident, played: PlayedRun): TimelineEntry[]
       keys: keyScopeOf(regions, run),
     };
     if (until === null) return [began];
-    const endedAt = eventBehind(until, played);
-    return [began, { is: 'outage-ended', at: endedAt > began.at ? endedAt : until }];
+    const endedAt = endsWithWrite ? until : eventBehind(until, played);
+    return [began, { is: 'outage-ended', at: endedAt > began.at ? endedAt : until, endsWithWrite }];
   });
 }
 

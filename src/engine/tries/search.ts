@@ -64,6 +64,8 @@ class Search {
   private readonly singles: readonly Plan[];
   /** The result of each remedy that was simulated; null if it changed nothing, was only lucky, or was no better than its parts. */
   private readonly results = new Map<Plan, JudgedTry | null>();
+  /** The combinations that beat doing nothing, but not each of their parts. */
+  private readonly redundant = new Set<Plan>();
   /** The plans that the search will play in the end, whatever it finds until then. */
   private certain: readonly Plan[] = [];
 
@@ -145,11 +147,24 @@ class Search {
     const weakerTries = useful
       .filter((each) => isNew(each) && !remedies.includes(each))
       .map(({ commands }) => commands);
-    const inVainTries = unlisted.filter((plan) => !this.helps(plan)).map((plan) => this.commandsOf(plan));
+    const redundantTries = unlisted
+      .filter((plan) => this.redundant.has(plan))
+      .map((plan) => this.commandsOf(plan));
+    const inVainTries = unlisted
+      .filter((plan) => !this.helps(plan) && !this.redundant.has(plan))
+      .map((plan) => this.commandsOf(plan));
     const untried = this.singles.filter((plan) => !this.results.has(plan)).length;
     return {
       remedies,
-      counts: { weaker: weakerTries.length, inVain: inVainTries.length, untried, weakerTries, inVainTries },
+      counts: {
+        weaker: weakerTries.length,
+        redundant: redundantTries.length,
+        inVain: inVainTries.length,
+        untried,
+        weakerTries,
+        redundantTries,
+        inVainTries,
+      },
     };
   }
 
@@ -170,7 +185,10 @@ class Search {
       const result = yield* comparison.playRun(runOf(plan));
       const beatsParts = (each: JudgedTry) =>
         this.partsOf(plan).every((part) => gainsOver(each, part, electionMs));
-      results.set(plan, result !== null && !result.isRefused && beatsParts(result) ? result : null);
+      const carriedOut = result?.isRefused === false ? result : null;
+      if (carriedOut !== null && !beatsParts(carriedOut) && gainsOver(carriedOut, this.nothing, electionMs))
+        this.redundant.add(plan);
+      results.set(plan, carriedOut !== null && beatsParts(carriedOut) ? carriedOut : null);
       this.show();
     }
     yield* this.confirmLeader();
@@ -196,6 +214,7 @@ class Search {
         results.set(part, results.get(part) ?? (yield* comparison.play(this.commandsOf(part))));
       return;
     }
+    if (plan.parts?.some((part) => this.helps(part)) === true) this.redundant.add(plan);
     results.set(plan, null);
     this.show();
     yield* this.confirmLeader();

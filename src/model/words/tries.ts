@@ -8,20 +8,48 @@ import {
   type TryResult,
 } from '../tries.ts';
 import { formatTimeToMs, US_PER_MS } from '../time.ts';
-import { countWithNoun, formatRoundedMs, kilobytes } from './amounts.ts';
+import { countWithNoun, formatRoundedMs, listed, kilobytes } from './amounts.ts';
 import type { Statement } from './index.ts';
 import { runbookWordsEn } from './runbook.ts';
-
-const listed = (parts: readonly string[]) =>
-  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
-const usualAfter = (ms: number) =>
-  ms === 0 ? 'the cluster recovers immediately' : `the cluster recovers after ${formatRoundedMs(ms)}`;
 
 const beFor = (subjects: readonly string[]) => (subjects.length === 1 ? 'is' : 'are');
 const LISTED_MAX = 3;
 
+/** Returns the sentences that give a time since the start of the incident. `label` names such a time, as in `T+3.5 s`; without it, they give a duration. */
+function timedSentences(label?: (ms: number) => string) {
+  const after = (ms: number) => (label ? `at ${label(ms)}` : `after ${formatRoundedMs(ms)}`);
+  const within = (ms: number) => (label ? `by ${label(ms)}` : `within ${formatRoundedMs(ms)}`);
+  const recovers = (ms: number) => `the cluster recovers ${ms === 0 ? 'immediately' : after(ms)}`;
+  return {
+    heals: (ms: number) => `Without intervention, ${recovers(ms)}.`,
+    lasts: (ms: number, isUnconfirmed: boolean) =>
+      isUnconfirmed
+        ? `Without intervention, the cluster looks healthy ${after(ms)}, but the simulation ends too soon to confirm a recovery.`
+        : `Without intervention, the cluster has not recovered ${label ? within(ms) : after(ms)}.`,
+    noneHelps: (ms: number) => `No mitigation achieves a full recovery ${within(ms)}.`,
+    noneFit: (ms: number) => `No recommended mitigation achieves a full recovery ${within(ms)}.`,
+    waitingWins: (ms: number) => `Waiting is best: ${recovers(ms)} without intervention.`,
+    waitingTies: (ms: number) => `No mitigation beats waiting: ${recovers(ms)} without intervention.`,
+    best: (name: string, ms: number) => `${name} is best: ${recovers(ms)}.`,
+    tie: (names: readonly string[], ms: number) =>
+      `${listed(names)} are about equally fast. With the first, ${recovers(ms)}.`,
+    waitingKeepsUp: (ms: number) =>
+      `For writes and lag, no mitigation beats waiting: ${recovers(ms)} without intervention.`,
+    wholeWith: (name: string, ms: number) => `With ${name}, all Regions are fully replicated ${after(ms)}.`,
+    wholeAlone: (ms: number) => `Without intervention, all Regions are fully replicated ${after(ms)}.`,
+    staysShort: (ms: number) => `Without intervention, Regions are still under-replicated ${after(ms)}.`,
+    scaleInEndsWith: (name: string, ms: number) => `With ${name}, the scale-in finishes ${after(ms)}.`,
+    endsByItself: (ms: number) =>
+      `The blocking work should finish without intervention ${after(ms).replace(' ', ' about ')}, which is beyond the simulated period.`,
+    outranked: (name: string, ms: number, why: string) =>
+      `${name} recovers sooner, ${after(ms)}, but ranks lower because ${why}.`,
+  };
+}
+
 /** The English strings of the verdict on a comparison of remedies, shared by the page and the command line. */
 export const triesWordsEn = {
+  ...timedSentences(),
+  timedSentences,
   nothing: 'Do nothing',
   quote: (name: string) => `“${name}”`,
   then: (names: readonly string[]) => names.join(', then '),
@@ -42,43 +70,16 @@ export const triesWordsEn = {
   leftOut: (subjects: readonly string[]) =>
     `Raftide cannot tell what is normal for ${listed(subjects)}, which ${beFor(subjects)} unhealthy even without the incident. Only the rest is evaluated.`,
   stays: 'The cluster is healthy and needs no intervention.',
-  heals: (ms: number) => `Without intervention, ${usualAfter(ms)}.`,
-  lasts: (ms: number, isUnconfirmed: boolean) =>
-    isUnconfirmed
-      ? `Without intervention, the cluster looks healthy after ${formatRoundedMs(ms)}, but the simulation ends too soon to confirm a recovery.`
-      : `Without intervention, the cluster has not recovered after ${formatRoundedMs(ms)}.`,
-  noneHelps: (ms: number) => `No mitigation achieves a full recovery within ${formatRoundedMs(ms)}.`,
-  noneFit: (ms: number) =>
-    `No recommended mitigation achieves a full recovery within ${formatRoundedMs(ms)}.`,
   inPart: (name: string) => `${name} partially helps.`,
-  waitingWins: (ms: number) => `Waiting is best: ${usualAfter(ms)} without intervention.`,
-  waitingTies: (ms: number) => `No mitigation beats waiting: ${usualAfter(ms)} without intervention.`,
-  best: (name: string, ms: number) => `${name} is best: ${usualAfter(ms)}.`,
-  tie: (names: readonly string[], ms: number) =>
-    `${listed(names)} are about equally fast. With the first, ${usualAfter(ms)}.`,
-  waitingKeepsUp: (ms: number) =>
-    `For writes and lag, no mitigation beats waiting: ${usualAfter(ms)} without intervention.`,
   noWait: 'No writes or changefeeds are blocked.',
   remains: (parts: readonly string[]) => `However, ${listed(parts)}.`,
   speedsUp: (name: string) => `${name} is best, because it reduces this impact.`,
-  wholeWith: (name: string, ms: number) =>
-    `With ${name}, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
-  wholeAlone: (ms: number) =>
-    `Without intervention, all Regions are fully replicated after ${formatRoundedMs(ms)}.`,
-  staysShort: (ms: number) =>
-    `Without intervention, Regions are still under-replicated after ${formatRoundedMs(ms)}.`,
   staysOffline: (stores: readonly StoreId[]) =>
     `Without intervention, ${listed(stores.map((store) => `store ${store}`))} will stay Offline: the scale-in cannot finish.`,
-  scaleInEndsWith: (name: string, ms: number) =>
-    `With ${name}, the scale-in finishes after ${formatRoundedMs(ms)}.`,
   unconfirmed: (name: string) =>
     `With ${name} the cluster looks healthy, but the simulation ends too soon to confirm a recovery.`,
-  endsByItself: (ms: number) =>
-    `The blocking work should finish without intervention after about ${formatRoundedMs(ms)}, which is beyond the simulated period.`,
   lostToGc: (changefeed: string) =>
     `${changefeed} cannot be resumed without losing data, because GC has removed changes that it has not replicated. Copy the data to the downstream again, then create a new changefeed that starts at the timestamp of that copy.`,
-  outranked: (name: string, ms: number, why: string) =>
-    `${name} recovers sooner, after ${formatRoundedMs(ms)}, but ranks lower because ${why}.`,
   outrankedBecause: {
     'stops-server': 'it stops a server for a small benefit',
     'longer-outage': 'writes are unavailable for longer',
@@ -92,15 +93,18 @@ export const triesWordsEn = {
   repairStuck: (why: string) => `PD cannot replace the replicas: ${why}.`,
   lastResort: (name: string, price: string) => `The last resort is ${name}: ${price}.`,
   wouldHelp: (name: string, system: string) => `${name} would help, but ${system} has no such command.`,
-  searched: ({ weaker, inVain, untried }: SearchCounts) => [
+  searched: ({ weaker, redundant, inVain }: SearchCounts) => [
     ...(weaker > 0 ? [`${countWithNoun(weaker, 'other mitigation')} would help less.`] : []),
-    ...(inVain > 0 ? [`${countWithNoun(inVain, 'other mitigation')} did not help.`] : []),
-    ...(untried > 0
-      ? [`${untried} less likely ${untried === 1 ? 'mitigation was' : 'mitigations were'} not tested.`]
+    ...(redundant > 0
+      ? [`${countWithNoun(redundant, 'combination')} did no better than a single step.`]
       : []),
+    ...(inVain > 0 ? [`${countWithNoun(inVain, 'other mitigation')} did not help.`] : []),
   ],
+  untried: (count: number) =>
+    `The search skipped ${countWithNoun(count, 'other mitigation')} as unlikely to do better.`,
   unlisted: {
     weaker: (names: readonly string[]) => `Helped less: ${names.join('; ')}.`,
+    redundant: (names: readonly string[]) => `No better than one of its steps alone: ${names.join('; ')}.`,
     inVain: (names: readonly string[]) => `Did not help: ${names.join('; ')}.`,
   },
   origin: (incidentAt: string, delayMs: number) =>
@@ -265,12 +269,13 @@ export function describeOrigin({ incidentAtMs, atMs }: TriesReport, words: Tries
 
 /** Returns the sentences that name the mitigations that a search has simulated, but that its table leaves out. */
 export function describeUnlisted(
-  { weakerTries, inVainTries }: SearchCounts,
+  { weakerTries, redundantTries, inVainTries }: SearchCounts,
   nameOf: (commands: TryResult['commands']) => string,
   { unlisted }: TriesWords,
 ): string[] {
   return [
     ...(weakerTries.length === 0 ? [] : [unlisted.weaker(weakerTries.map(nameOf))]),
+    ...(redundantTries.length === 0 ? [] : [unlisted.redundant(redundantTries.map(nameOf))]),
     ...(inVainTries.length === 0 ? [] : [unlisted.inVain(inVainTries.map(nameOf))]),
   ];
 }

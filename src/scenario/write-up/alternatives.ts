@@ -15,14 +15,22 @@ import type { Alternatives } from './source.ts';
 export function alternativeBlocksOf({ report, scenario, names }: Alternatives, say: Phrases): Block[] {
   const { tries, search } = report;
   const { language, postmortem } = say.source;
-  const words = language.tries;
+  const own = say.words.alternatives;
+  const { columns, scaleInColumn, timedSentences } = language.tries;
+  const words = {
+    ...language.tries,
+    ...timedSentences((ms) => say.time(Math.round((report.incidentAtMs + ms) * US_PER_MS))),
+    columns: { ...columns, recovered: own.fromStart(columns.recovered), whole: own.fromStart(columns.whole) },
+    scaleInColumn: own.fromStart(scaleInColumn),
+    costs: (parts: readonly string[]) => say.named(language.tries.costs(parts)),
+  };
   const nameOfCommand = (command: ScenarioCommand) => {
     const fault = postmortem.incidents
       .flatMap(({ triggers }) => triggers)
       .findLast(
         (step) => command.do === 'heal' && step.command.do === 'fault' && step.command.id === command.id,
       );
-    return fault === undefined ? say.tell(actionStatement(command)) : say.words.heal(say.tell(fault.says));
+    return say.action({ command, says: fault?.says ?? actionStatement(command) });
   };
   const nameOfCommands = (commands: readonly ScenarioCommand[]) =>
     capitalized(words.then(mainCommandsOf(commands).map(nameOfCommand)));
@@ -33,7 +41,6 @@ export function alternativeBlocksOf({ report, scenario, names }: Alternatives, s
   const nameAt = (index: number) =>
     nameOf(tries.find((each) => each.index === index) ?? must(tries[0], 'a mitigation'));
   const tell = say.tell.bind(say);
-  const costs = (parts: readonly string[]) => say.named(words.costs(parts));
   const best = tries.find(({ index, isRefused }) => index > 0 && !isRefused);
   const isApplied = postmortem.incidents
     .flatMap(({ responses }) => responses)
@@ -46,22 +53,22 @@ export function alternativeBlocksOf({ report, scenario, names }: Alternatives, s
   const hasLaterCommands = incidentCommandsOf(scenario).some(
     (command) => command.at > at && command.at <= until,
   );
-  const intro = say.sentences([
-    say.words.alternatives.intro(say.time(at), say.time(until)),
-    hasLaterCommands && say.words.alternatives.shared,
-  ]);
+  const intro = say.sentences([own.intro(say.time(at), say.time(until)), hasLaterCommands && own.shared]);
   return [
     { is: 'paragraph', text: intro },
-    { is: 'paragraph', text: describeTries(report, nameAt, { ...words, costs }, tell) },
+    { is: 'paragraph', text: describeTries(report, nameAt, words, tell) },
     {
       is: 'table',
       heads: columnsOfTries(report, words),
       rows: tries.map((each) => [
-        nameOf(each),
-        ...cellsOfTry(each, report, words, tell).map((cell) => say.named(cell)),
+        // A mitigation that cannot be recommended says so next to its name, not among its side effects.
+        each.barred === null
+          ? nameOf(each)
+          : own.barred(nameOf(each), words.barred[each.barred](report.cdcSystem)),
+        ...cellsOfTry({ ...each, barred: null }, report, words, tell).map((cell) => say.named(cell)),
       ]),
     },
-    ...[...unlisted, ...(search === null ? [] : words.searched({ ...search, weaker: 0, inVain: 0 }))].map(
+    ...[...unlisted, ...(search === null || search.untried === 0 ? [] : [words.untried(search.untried)])].map(
       (text) => ({ is: 'paragraph', text }) as const,
     ),
     ...(best === undefined || isApplied ? [] : runbookBlocksOf(nameOf(best), best.commands, scenario, say)),

@@ -10,12 +10,15 @@ export function detectionBlocksOf({ detection, incidents, data }: Postmortem, sa
   const fired = alerts ?? [];
   const hasLagged = metrics.some(({ shows }) => shows === 'checkpoint-lag');
   const seconds = (count: number) => say.duration(count * US_PER_S);
+  const isLagUnreported = hasLagged && alerts?.every(({ alert }) => alert !== lagRule.alert) === true;
+  const thresholdAt = (factor: number) =>
+    words.threshold(seconds(lagRule.thresholdS / factor), seconds(lagRule.forS / factor));
   const intro = say.sentences([
-    alerts === null ? words.notEvaluated : words[fired.length === 0 ? 'none' : 'fired'],
-    hasLagged &&
-      alerts?.every(({ alert }) => alert !== lagRule.alert) === true &&
-      words.lagRule(lagRule.alert, seconds(lagRule.thresholdS / speedUp), seconds(lagRule.forS / speedUp)),
-    speedUp !== 1 && (hasLagged || fired.length > 0) && words.scaled(speedUp),
+    alerts === null ? words.notEvaluated : words.evaluated[say.cdcSystem],
+    alerts !== null && words[fired.length === 0 ? 'none' : 'fired'],
+    isLagUnreported &&
+      words.lagRule(lagRule.alert, thresholdAt(1), speedUp === 1 ? null : thresholdAt(speedUp)),
+    speedUp !== 1 && fired.length > 0 && words.scaled(speedUp),
     data.violations.length > 0 && words.violation,
   ]);
   const rows = fired.map(({ at, alert, expr, isFiring }) => [

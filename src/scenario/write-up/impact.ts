@@ -1,5 +1,5 @@
-import type { DataSafety, Incident, LagImpact, ReplicaImpact } from '../../model/postmortem.ts';
-import type { Text } from './blocks.ts';
+import type { DataSafety, Incident, LagImpact, Postmortem, ReplicaImpact } from '../../model/postmortem.ts';
+import type { Block, Text } from './blocks.ts';
 import type { Phrases } from './phrases.ts';
 
 /** Changefeeds or views that an incident affected in the same way. */
@@ -9,6 +9,20 @@ interface AlikeLags extends LagImpact {
 
 /** The most changefeeds and views that an incident's impact lists one by one. */
 const LAGS_MAX = 8;
+/** An outage needs an explanation if even the slowest write took less than this share of it. */
+const SLOWEST_SHARE = 0.85;
+
+export function impactBlocksOf({ incidents, data }: Postmortem, say: Phrases): Block[] {
+  const dataItem = dataItemOf(data, say);
+  if (incidents.length === 1)
+    return [
+      { is: 'list', items: [...incidents.flatMap((incident) => impactItemsOf(incident, say)), dataItem] },
+    ];
+  return [
+    { is: 'paragraph', text: dataItem },
+    ...say.perIncident((incident) => [{ is: 'list', items: impactItemsOf(incident, say) }]),
+  ];
+}
 
 /** Returns the sentences on who was affected and for how long, for the summary. */
 export function briefImpactOf(incident: Incident, say: Phrases): string {
@@ -34,10 +48,9 @@ export function briefImpactOf(incident: Incident, say: Phrases): string {
 }
 
 /** Returns one line for each part of the cluster that an incident affected. The writes always have one. */
-export function impactItemsOf(incident: Incident, say: Phrases): Text[] {
-  const { writes, readers, failedReads, shortage } = incident;
+function impactItemsOf(incident: Incident, say: Phrases): Text[] {
+  const { readers, failedReads, shortage } = incident;
   const words = say.words.impact;
-  const { slowestMs, normalSlowestMs } = writes;
   const reads = say.sentences([
     ...readers.map((each) => words.readGap(each.reader, say.durationMs(each.longestGapMs), each.isOpen)),
     failedReads > 0 && words.failedReads(failedReads),
@@ -62,20 +75,7 @@ export function impactItemsOf(incident: Incident, say: Phrases): Text[] {
     );
   };
   return [
-    say.labeled(
-      words.labels.writes,
-      say.sentences([
-        availabilityOf(incident, say),
-        writes.count > 0 && words.failed(writes.failed, writes.count),
-        writes.waiting > 0 && words.waiting(writes.waiting),
-        slowestMs !== null &&
-          words.slowest(
-            say.durationMs(slowestMs),
-            normalSlowestMs === null ? null : say.durationMs(normalSlowestMs),
-            writes.waiting > 0,
-          ),
-      ]),
-    ),
+    say.labeled(words.labels.writes, writesOf(incident, say)),
     ...(reads === '' ? [] : [say.labeled(words.labels.reads, reads)]),
     ...linesOf('changefeed'),
     ...linesOf('view'),
@@ -88,12 +88,12 @@ export function dataLossOf({ violations, lost, damage }: DataSafety, say: Phrase
   const words = say.words.data;
   return say.sentences([
     ...violations.map(({ at, check, says }) => words.violated(check, say.time(at), say.tell(says))),
-    ...damage.map((says) => say.words.cause.sentence(say.tell(says))),
+    ...damage.map((says) => say.words.sentence(say.tell(says))),
     lost > 0 && damage.length === 0 && words.lost(lost),
   ]);
 }
 
-export function dataItemOf(data: DataSafety, say: Phrases): Text {
+function dataItemOf(data: DataSafety, say: Phrases): Text {
   const words = say.words.data;
   return say.labeled(
     say.words.impact.labels.data,
@@ -104,6 +104,28 @@ export function dataItemOf(data: DataSafety, say: Phrases): Text {
   );
 }
 
+/** Returns the sentences on the writes' availability, their number and their latency. */
+function writesOf(incident: Incident, say: Phrases): string {
+  const { outage, count, normalCount, failed, waiting, slowestMs, normalSlowestMs } = incident.writes;
+  const words = say.words.impact;
+  const completed = count - failed - waiting;
+  const isOutageLonger =
+    outage?.periods === 1 && count > 0 && failed === 0 && (slowestMs ?? 0) < SLOWEST_SHARE * outage.totalMs;
+  return say.sentences([
+    availabilityOf(incident, say),
+    waiting > 0 && words.waiting(waiting, completed, normalCount),
+    failed > 0 && words.failed(failed, count),
+    count > 0 && failed + waiting === 0 && words.noneFailed(count, outage !== null),
+    slowestMs !== null &&
+      words.slowest(
+        say.durationMs(slowestMs),
+        normalSlowestMs === null ? null : say.durationMs(normalSlowestMs),
+        waiting > 0,
+      ),
+    isOutageLonger && words.longerOutage,
+  ]);
+}
+
 function availabilityOf({ writes }: Incident, say: Phrases): string {
   const { outage, count, failed, isDegraded, slowestMs } = writes;
   const words = say.words.impact;
@@ -111,6 +133,8 @@ function availabilityOf({ writes }: Incident, say: Phrases): string {
     return words.outage({
       duration: say.durationMs(outage.totalMs),
       keys: say.keys(outage.keys),
+      isUpperBound: outage.keys !== 'all' && (typeof outage.keys === 'number' || outage.keys.length > 1),
+      clients: outage.clients,
       zones: outage.zones.map(say.source.language.nameOfZone),
       periods: outage.periods,
       isOpen: outage.isOpen,
@@ -133,17 +157,18 @@ function alikeLagsOf(incident: Incident, say: Phrases): AlikeLags[] {
   );
 }
 
-function lagSentenceOf(lag: AlikeLags, { to, recovery }: Incident, say: Phrases): string {
+function lagSentenceOf(lag: AlikeLags, { from: start, to, recovery }: Incident, say: Phrases): string {
   const { kind, ids, stalls, isElevated, peakMs, caughtUpAt, finalMs } = lag;
   const words = say.words.impact;
   const [subject, peak] = [say.words.subjects(kind, ids), say.durationMs(peakMs)];
   if (!isElevated) return words.blockedBriefly(subject, peak);
   const longest = say.duration(Math.max(0, ...stalls.map(({ from, until }) => (until ?? to) - from)));
+  const since = stalls.length === 1 ? stalls.find(({ from }) => from < start)?.from : undefined;
   const isBehind = recovery.is === 'ongoing' && caughtUpAt === null && finalMs !== null;
   return say.sentences([
     stalls.length === 0
       ? words.fellBehind(subject, peak)
-      : words.stalled(subject, stalls.length, longest, peak),
+      : words.stalled(subject, stalls.length, longest, since === undefined ? null : say.time(since), peak),
     stalls.at(-1)?.until === null
       ? words.stillStalled
       : isBehind && words.stillBehind(say.durationMs(finalMs)),

@@ -1,14 +1,15 @@
 import { withDisplayNames, withZonesNamed } from '../../model/log.ts';
-import type { KeyScope, RootCause, Step } from '../../model/postmortem.ts';
+import type { Incident, KeyScope, RootCause, Step } from '../../model/postmortem.ts';
 import { formatDuration, US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
 import { formatRoundedMs } from '../../model/words/amounts.ts';
+import type { FaultStatement } from '../../model/words/faults.ts';
 import type { Statement } from '../../model/words/index.ts';
 import type { WriteUpWords } from '../../model/words/write-up.ts';
-import { strong, type Text } from './blocks.ts';
+import { MINUTES_FROM_US } from '../../tracks/axis.ts';
+import { cdcSystemOf } from '../actions/missing-command.ts';
+import { strong, type Block, type Text } from './blocks.ts';
 import type { WriteUpSource } from './source.ts';
 
-/** From this length on, an exact time is written in minutes and seconds. */
-const MINUTES_FROM_US = 600 * US_PER_S;
 const US_PER_MIN = 60 * US_PER_S;
 
 /** Starts a sentence with a capital, unless its first word is an ID, as in `cf-1 was paused` or `mv: …`. */
@@ -20,12 +21,18 @@ function stoppedBy({ says }: Step): string | null {
   return says[0] === 'do.kill' || says[0] === 'do.pause' ? says[1] : null;
 }
 
+function isFault(says: Step['says']): says is FaultStatement {
+  return says[0].startsWith('fault.');
+}
+
 /** Words the times, names and commands that all sections of one incident report share. */
 export class Phrases {
   readonly words: WriteUpWords;
+  readonly cdcSystem: ReturnType<typeof cdcSystemOf>;
 
   constructor(readonly source: WriteUpSource) {
     this.words = source.language.words;
+    this.cdcSystem = cdcSystemOf(source.scenario);
   }
 
   /** Formats a time for a sentence, such as `T+10.9 s`. */
@@ -70,9 +77,43 @@ export class Phrases {
     return this.words.stores(ids);
   }
 
+  /** Lists processes by their display names. Stores share their noun, as in “stores 2, 5 and 8 and pd-1”. */
+  processes(ids: readonly string[]): string {
+    const storeOf = (id: string) => /^store-(\d+)$/.exec(id)?.[1];
+    const stores = ids
+      .flatMap((id) => storeOf(id) ?? [])
+      .map(Number)
+      .sort((a, b) => a - b);
+    const others = ids.filter((id) => storeOf(id) === undefined).map((id) => this.named(id));
+    return this.words.list([...(stores.length === 0 ? [] : [this.stores(stores)]), ...others]);
+  }
+
+  /** Describes the repair of a fault, in the imperative. */
+  repair(fault: FaultStatement): string {
+    const { repair } = this.words;
+    switch (fault[0]) {
+      case 'fault.link-cut':
+      case 'fault.link-slow':
+      case 'fault.link-lossy':
+        return this.named(repair.link(fault[1], fault[2]));
+      case 'fault.disk-slow':
+      case 'fault.disk-lies':
+      case 'fault.disk-stalled':
+        return this.named(repair.disk(fault[1]));
+      case 'fault.zone-cut-off':
+        return repair.zone(this.source.language.nameOfZone(fault[1]));
+      case 'fault.clock-skewed':
+        return this.named(repair.clock(fault[1]));
+      case 'fault.worker-stalled':
+        return this.named(repair.worker(fault[1], fault[2]));
+      case 'fault.target-error':
+        return this.named(repair.target(fault[1]));
+    }
+  }
+
   /** Describes what an operator did, in the imperative. */
-  action({ command, says }: Step): string {
-    return command.do === 'heal' ? this.words.heal(this.tell(says)) : this.tell(says);
+  action({ command, says }: Pick<Step, 'command' | 'says'>): string {
+    return command.do === 'heal' && isFault(says) ? this.repair(says) : this.tell(says);
   }
 
   actions(steps: readonly Step[]): string {
@@ -101,7 +142,7 @@ export class Phrases {
       case 'do.disaster':
         return happened[says[0]];
       default:
-        if (says[0].startsWith('fault.')) return inPast(this.tell(says));
+        if (isFault(says)) return inPast(this.tell(says));
         return step.isFault ? this.action(step) : happened.command(this.action(step));
     }
   }
@@ -117,17 +158,20 @@ export class Phrases {
       const says =
         others.length === 0
           ? first.says
-          : ([first.says[0] === 'do.kill' ? 'do.kill' : 'do.pause', this.words.list(processes)] as const);
+          : ([first.says[0] === 'do.kill' ? 'do.kill' : 'do.pause', this.processes(processes)] as const);
       return { text: this.trigger({ ...first, says }), at: first.command.at };
     });
   }
 
   /** Describes a root cause as a clause in the past tense. */
-  cause({ says }: Pick<RootCause, 'says'>): string {
-    const { happened, inPast, list } = this.words;
-    return says[0] === 'cause.paused'
-      ? happened['do.pause'](this.named(list(says[1].split(', '))))
-      : inPast(this.tell(says));
+  cause({ says, step }: RootCause): string {
+    const { happened, inPast } = this.words;
+    if (says[0] !== 'cause.down' && says[0] !== 'cause.paused') return inPast(this.tell(says));
+    const ids = says[1].split(', ');
+    if (says[0] === 'cause.paused') return happened['do.pause'](this.processes(ids));
+    return step?.says[0] === 'do.kill-zone'
+      ? happened.tookDown(this.trigger(step), this.processes(ids))
+      : happened.down(this.processes(ids), ids.length);
   }
 
   sentences(parts: readonly (string | false | null)[]): string {
@@ -137,6 +181,19 @@ export class Phrases {
         .filter(Boolean)
         .map(capitalized),
     );
+  }
+
+  /** Returns the blocks of each incident, under its own heading if the run has several. */
+  perIncident(blocksOf: (incident: Incident) => readonly Block[]): Block[] {
+    const { incidents } = this.source.postmortem;
+    return incidents.flatMap((incident, i): readonly Block[] => {
+      const blocks = blocksOf(incident);
+      if (incidents.length === 1 || blocks.length === 0) return blocks;
+      return [
+        { is: 'heading', level: 3, text: this.words.incident(i + 1, this.time(incident.from)) },
+        ...blocks,
+      ];
+    });
   }
 
   labeled(label: string, text: string): Text {

@@ -1,5 +1,6 @@
 import { withoutSecretsInText } from '../../model/secrets.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
+import type { SimTime } from '../../model/time.ts';
 import type { Tracks } from '../../model/tracks.ts';
 import type { TrackWords } from '../../tracks/labels.ts';
 import { layoutTracks } from '../../tracks/layout.ts';
@@ -56,25 +57,56 @@ export function pictureBlocksOf(say: Phrases): Block[] {
   });
 }
 
-function svgOf(tracks: Tracks, size: { width: number; height: number }, title: string, say: Phrases): string {
+function svgOf(
+  picture: Tracks,
+  size: { width: number; height: number },
+  title: string,
+  say: Phrases,
+): string {
   const { language, postmortem } = say.source;
+  // Every clock is slightly off, which matters only with a clock fault or a violation.
+  const showsClocks =
+    postmortem.data.violations.length > 0 ||
+    picture.faults.some(({ says }) => says[0] === 'fault.clock-skewed');
+  const tracks: Tracks = {
+    ...picture,
+    marks: [...picture.marks, ...ownMarksOf(picture, say)].sort((a, b) => a.at - b.at),
+    servers: showsClocks
+      ? picture.servers
+      : picture.servers.map((each) => ({ ...each, clock: [], jumps: [] })),
+  };
+  const textOf: TrackWords['say'] = (statement) => {
+    if (typeof statement === 'string') return statement;
+    return statement[0] === 'mark.healed' ? say.repair(statement[1]) : say.tell(statement);
+  };
   const words: TrackWords = {
-    labels: language.trackLabels,
-    say: (statement) => withoutSecretsInText(typeof statement === 'string' ? statement : say.tell(statement)),
+    labels: { ...language.trackLabels, ...(!showsClocks && { storesNote: '', clock: '' }) },
+    say: (statement) => withoutSecretsInText(textOf(statement)),
     event: (event) => withoutSecretsInText(say.named(language.tellEvent(event))),
     zone: ({ id }) => language.nameOfZone(id),
   };
-  const { skipStarts, skipEnds } = say.words.timeline;
-  const skipMarks = postmortem.skips.flatMap(({ from, to }): TimeAxisMark[] => [
-    { at: from, kind: 'command', says: skipStarts, command: null },
-    ...(to < postmortem.until ? [{ at: to, kind: 'command', says: skipEnds, command: null } as const] : []),
-  ]);
-  const marks = [...tracks.marks, ...skipMarks].sort((a, b) => a.at - b.at);
   const options = { words, origin: postmortem.origin, footnote: say.words.notice.label, width: size.width };
-  const natural = layoutTracks({ ...tracks, marks }, options);
+  const natural = layoutTracks(tracks, options);
   const layout =
-    natural.height <= size.height
-      ? natural
-      : layoutTracks({ ...tracks, marks }, { ...options, ...size, overflow: 'omit' });
+    natural.height <= size.height ? natural : layoutTracks(tracks, { ...options, ...size, overflow: 'omit' });
   return tracksToSvg(layout, { title, colors: COLORS });
+}
+
+/** Returns the marks that the page's Timeline lacks: the edges of skips, PD's verdict on a store, and the end of PD's repair. */
+function ownMarksOf({ marks }: Tracks, say: Phrases): TimeAxisMark[] {
+  const { timeline, until } = say.source.postmortem;
+  const words = say.words.timeline;
+  const mark = (at: SimTime, kind: TimeAxisMark['kind'], says: string) => ({ at, kind, says, command: null });
+  return timeline.flatMap((entry) => {
+    const { at } = entry;
+    if (entry.is === 'skip')
+      return [
+        mark(at, 'command', words.skipStarts),
+        ...(entry.until < until ? [mark(entry.until, 'command', words.skipEnds)] : []),
+      ];
+    if (entry.is === 'store-state' && entry.state === 'Down')
+      return mark(at, 'fault', words.declaredDown(say.stores(entry.stores)));
+    const isRebuilt = entry.is === 'shortage-ended' && marks.every((each) => each.at !== at);
+    return isRebuilt ? mark(at, 'heal', words.replicated) : [];
+  });
 }

@@ -1,46 +1,106 @@
 import { must } from '../../base/assert.ts';
-import type { Incident, RootCause } from '../../model/postmortem.ts';
+import type { Failover, Incident, Postmortem, RootCause } from '../../model/postmortem.ts';
 import { strong, type Block } from './blocks.ts';
 import { capitalized, type Phrases } from './phrases.ts';
 
-/** Returns the sentences on an incident's main causes: the first one of writes, of readers, of changefeeds and of views. */
+export function rootCauseBlocksOf({ data, followUps }: Postmortem, say: Phrases): Block[] {
+  const words = say.words.cause;
+  const { rules } = say.source.scenario;
+  const violation =
+    data.violations.length > 0 &&
+    say.sentences([
+      rules.off.length > 0 &&
+        words.rulesOff(rules.off.map((rule) => words.rule(rule, say.source.language.describeRule(rule)))),
+      data.possibleCauses.length > 0 && words.gaveUp(data.possibleCauses.map((says) => say.tell(says))),
+      words.seeViolation,
+    ]);
+  const scaleIns = followUps.flatMap((each) =>
+    each.is === 'scale-in' && each.obstacle !== null
+      ? words.scaleIn(say.stores(each.stores), say.tell(each.obstacle))
+      : [],
+  );
+  const others = [...(violation === false ? [] : [violation]), ...scaleIns];
+  const causesOf = (incident: Incident): readonly Block[] => {
+    if (incident.causes.length > 0) return causeBlocksOf(incident, say);
+    if (incident.recovery.is !== 'unaffected') return [{ is: 'paragraph', text: words.unknown }];
+    return others.length === 0 ? [{ is: 'paragraph', text: words.nothingBlocked }] : [];
+  };
+  return [...others.map((text) => ({ is: 'paragraph', text }) as const), ...say.perIncident(causesOf)];
+}
+
+/**
+ * Returns the sentences on an incident's main causes, in the order in which they began. Writes, readers, changefeeds and views each have
+ * one, together with any fault that struck before it.
+ */
 export function briefCausesOf({ causes }: Incident, say: Phrases): string {
-  const main = causes.filter((cause, i) => causes[i - 1]?.blocked !== cause.blocked);
-  const groups = [...Map.groupBy(main, (cause) => say.cause(cause)).values()];
+  const words = say.words.cause;
+  const main = causes.filter((cause) => {
+    const longest = must(
+      causes.find(({ blocked }) => blocked === cause.blocked),
+      'a cause',
+    );
+    return cause === longest || (cause.step !== null && cause.since < longest.since);
+  });
+  const groups = [...Map.groupBy(inOrder(main), (cause) => say.cause(cause)).values()];
   return say.sentences(
-    groups.flatMap((same) => {
+    groups.flatMap((same, i) => {
+      const first = must(same[0], 'a cause');
+      // A later fault that blocks the same things need not name them again.
+      const isSequel =
+        first.step !== null &&
+        same.every((cause) =>
+          groups[i - 1]?.some(
+            ({ blocked, ids, since }) =>
+              blocked === cause.blocked && ids.join() === cause.ids.join() && since < cause.since,
+          ),
+        );
       const where = same.map((cause) => whereOf(cause, say)).find(Boolean);
-      return [headingOf(same, say), typeof where === 'string' && say.words.cause.sentence(where)];
+      const lacks = (majority: Failover['is']) => same.some(({ failover }) => failover?.is === majority);
+      return [
+        isSequel ? words.blockedLater(say.cause(first)) : headingOf(same, say),
+        typeof where === 'string' && say.words.sentence(where),
+        lacks('no-pd-majority') && words.pdQuorumLost,
+        lacks('no-majority') && words.quorumLost,
+      ];
     }),
   );
 }
 
+function inOrder(causes: readonly RootCause[]): RootCause[] {
+  return causes.toSorted((a, b) => a.since - b.since);
+}
+
 /** Returns the mechanism of each cause: what it blocked and how, why no failover ended it, and its chain of waits. */
-export function causeBlocksOf({ causes }: Incident, say: Phrases): Block[] {
+function causeBlocksOf({ causes }: Incident, say: Phrases): Block[] {
   const words = say.words.cause;
   const explained = new Set<string>();
-  const once = (sentence: string | null) =>
-    sentence !== null && explained.size < explained.add(sentence).size && sentence;
-  return causes.flatMap((cause): Block[] => {
+  const once = (sentence: string | null) => {
+    if (sentence === null || explained.has(sentence)) return null;
+    explained.add(sentence);
+    return sentence;
+  };
+  return inOrder(causes).flatMap((cause): Block[] => {
     const { step, failover, chain, stoppedEarlier } = cause;
     const heading = capitalized(headingOf([cause], say));
     const why =
       failover &&
       ('timeoutUs' in failover
-        ? words.waitedFor[failover.is](say.duration(failover.timeoutUs))
+        ? words.waitedFor[failover.is](say.duration(failover.timeoutUs), say.duration(2 * failover.timeoutUs))
         : words.noFailover[failover.is]);
     const text = say.sentences([
       step !== null && !step.isFault && words.byOperator(say.action(step), say.time(step.command.at)),
-      stoppedEarlier.length > 0 && words.stoppedEarlier(say.named(say.words.list(stoppedEarlier))),
+      stoppedEarlier.length > 0 && words.stoppedEarlier(say.processes(stoppedEarlier)),
       mechanismOf(cause, say),
       once(cause.blocked === 'changefeed' && cause.regions !== null ? words.checkpointRule : null),
       once(why),
-      once(cause.captures.length > 0 && failover?.is === 'leader-kept' ? words.captureKept : null),
+      once(
+        cause.captures.length > 0 && failover?.is === 'leader-kept' ? words.captureKept(say.cdcSystem) : null,
+      ),
     ]);
-    const links = [...chain.map((link) => say.tell(link)), say.cause(cause)];
+    const links = chain.map((link) => say.tell(link));
     return [
       { is: 'paragraph', text: [strong(heading), ...(text === '' ? [] : [' ', text])] },
-      ...(chain.length > 1 ? [{ is: 'note', text: words.chain(links.join(' → ')) } as const] : []),
+      ...(chain.length > 1 ? [{ is: 'note', text: words.chain(links, say.cause(cause)) } as const] : []),
     ];
   });
 }
@@ -53,7 +113,7 @@ function headingOf(same: readonly RootCause[], say: Phrases): string {
   const victims = same
     .filter(({ blocked, failover }) => blocked !== 'changefeed' || failover?.is !== 'changefeed-stopped')
     .map(({ blocked, ids }) => (blocked === 'writes' ? words.writes : say.words.subjects(blocked, ids)));
-  if (victims.length === 0) return words.sentence(say.cause(first));
+  if (victims.length === 0) return say.words.sentence(say.cause(first));
   return words[first.end === 'heal-delay' || first.end === 'capacity' ? 'slowed' : 'blocked'](
     say.cause(first),
     say.words.list(victims),
@@ -71,18 +131,21 @@ function regionsOf(regions: NonNullable<RootCause['regions']>, say: Phrases): st
 }
 
 function mechanismOf(cause: RootCause, say: Phrases): string | null {
-  const { blocked, regions, captures, isRefusal } = cause;
+  const { blocked, regions, captures, isRefusal, remaining, idleRegions, leaders } = cause;
   const words = say.words.cause;
   if (regions === null) return null;
   const where = whereOf(cause, say);
   if (blocked === 'writes')
     return say.sentences([
-      where === null ? words.affected(say.keys(regions)) : words.sentence(where),
+      where === null ? words.affected(say.keys(regions)) : say.words.sentence(where),
+      where !== null &&
+        idleRegions !== null &&
+        words.idle(say.stores(leaders), say.words.regions(idleRegions), leaders.length),
       isRefusal && words.noTimestamps,
     ]);
-  const names = captures.map((capture) => say.named(capture));
   return say.sentences([
-    where !== null && words.sentence(where),
-    words.resolvedTs(regionsOf(regions, say), say.words.list(names)),
+    where !== null && say.words.sentence(where),
+    words.resolvedTs(regionsOf(regions, say), say.processes(captures)),
+    remaining && words.remaining(say.time(remaining.at), say.words.regions(remaining.regions)),
   ]);
 }

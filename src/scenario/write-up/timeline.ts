@@ -1,4 +1,5 @@
 import type { Postmortem, TimelineEntry } from '../../model/postmortem.ts';
+import type { TraceEvent } from '../../model/trace.ts';
 import { code, strong, type Block, type Text } from './blocks.ts';
 import { capitalized, type Phrases } from './phrases.ts';
 import { pictureBlocksOf } from './picture.ts';
@@ -18,8 +19,8 @@ function textOf(entry: TimelineEntry, say: Phrases): Text {
   switch (entry.is) {
     case 'step':
       return entry.step.isFault
-        ? say.labeled(words.fault, words.sentence(capitalized(say.trigger(entry.step))))
-        : say.labeled(words.operator, words.sentence(capitalized(say.action(entry.step))));
+        ? say.labeled(words.fault, say.words.sentence(capitalized(say.trigger(entry.step))))
+        : say.labeled(words.operator, say.words.sentence(capitalized(say.action(entry.step))));
     case 'refused':
       return say.labeled(
         words.operator,
@@ -41,8 +42,8 @@ function textOf(entry: TimelineEntry, say: Phrases): Text {
       const text = capitalized(observationOf(entry, say));
       const lastAt = say.exactTime('lastAt' in entry ? entry.lastAt : entry.at);
       if (entry.is === 'event' && entry.repeats > 0)
-        return words.sentence(words.times(text, entry.repeats + 1, lastAt));
-      return words.sentence(lastAt === say.exactTime(entry.at) ? text : words.until(text, lastAt));
+        return say.words.sentence(words.times(text, entry.repeats + 1, lastAt));
+      return say.words.sentence(lastAt === say.exactTime(entry.at) ? text : words.until(text, lastAt));
     }
   }
 }
@@ -56,11 +57,13 @@ function observationOf(entry: Observation, say: Phrases): string {
   const words = say.words.timeline;
   switch (entry.is) {
     case 'event':
-      return say.named(say.source.language.tellEvent(entry.event));
+      return say.named(eventTextOf(entry.event, say));
+    case 'old-lease-expired':
+      return words.oldLeaseExpired(say.named(entry.process));
     case 'elected':
       return words.elected(say.words.regions(entry.regions), say.stores(entry.stores));
-    case 'operators':
-      return words.operators(entry.count, say.tell(entry.first));
+    case 'scheduled':
+      return words.scheduled[entry.task](say.words.regions(entry.regions));
     case 'store-state':
       return words.storeState(say.stores(entry.stores), entry.state);
     case 'outage-began':
@@ -68,10 +71,33 @@ function observationOf(entry: Observation, say: Phrases): string {
     case 'shortage-began':
       return words.shortageBegan(entry.regions);
     case 'outage-ended':
+      return entry.endsWithWrite ? words.lastWriteFinished : words[entry.is];
     case 'shortage-ended':
       return words[entry.is];
     default:
       return words[entry.is](say.words.subjects(entry.kind, entry.ids));
+  }
+}
+
+/** Words an event as the log does, but without what only the log's reader needs: revisions, incarnations and stream prefixes. */
+function eventTextOf(event: TraceEvent, say: Phrases): string {
+  const words = say.words.timeline;
+  const { tellEvent } = say.source.language;
+  switch (event.kind) {
+    case 'pd.elected':
+      return words.pdElected(event.pd);
+    case 'capture.registered':
+    case 'capture.session-lost':
+    case 'owner.elected':
+      return tellEvent({ ...event, capture: event.process });
+    case 'stream.restarting':
+      return words.viewsRestart(say.words.subjects('view', event.views), event.cause, event.culprit);
+    case 'stream.moved':
+      return words.viewMoved(say.words.subjects('view', [event.view]), event.from, event.to);
+    case 'stream.log-lost':
+      return words.viewLostLog(say.words.subjects('view', [event.view]), event.upstream);
+    default:
+      return tellEvent(event);
   }
 }
 

@@ -81,14 +81,14 @@ function SearchCounts({
     <>
       {search && unlisted.length > 0 && (
         <details className="tries-unlisted">
-          <summary>{words.sentences(words.searched({ ...search, untried: 0 }))}</summary>
+          <summary>{words.sentences(words.searched(search))}</summary>
           {unlisted.map((text) => (
             <p key={text}>{text}</p>
           ))}
         </details>
       )}
       <p className="flex flex-wrap items-center gap-y-0.5 gap-x-2 py-0.5 text-ink-2">
-        {search && words.sentences(words.searched({ ...search, weaker: 0, inVain: 0 }))}
+        {search !== null && search.untried > 0 && words.untried(search.untried)}
         {canGoOn &&
           button(search ? words.searchAll : words.search, () => addRemedies(page, search ? 'all' : 'likely'))}
       </p>

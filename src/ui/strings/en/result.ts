@@ -1,5 +1,5 @@
 import type { RegionId, StoreId } from '../../../model/ids.ts';
-import { spellCount } from '../../../model/words/amounts.ts';
+import { listed, spellCount } from '../../../model/words/amounts.ts';
 import { briefDuration, formatCount as grouped, sentenceCase, secondsWithTenths } from '../format.ts';
 
 const plural = (count: number | string, word: string) =>
@@ -13,9 +13,6 @@ const formatRange = ([least, most]: Range, word: string) =>
   least === most ? plural(most, word) : `${least} to ${most} ${word}s`;
 
 const merges = (count: number) => `${spellCount(count)} ${count === 1 ? 'merge was' : 'merges were'}`;
-
-const formatList = (parts: readonly string[]) =>
-  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
 /** The most leaders that a story's result names. If there are more, it gives only their number. */
 export const NAMED_LEADERS_MAX = 4;
@@ -96,13 +93,13 @@ export const result = {
   batch: (key: string, values: readonly string[], read: string | null) =>
     `One batch wrote ${values.map((value) => `“${value}”`).join(', then ')} to key ${key}, and a read returned ${read === null ? 'nothing' : `“${read}”`}.`,
   readers: (readers: readonly { readonly id: string; readonly medianUs: number }[]) =>
-    `The median read took ${formatList(readers.map(({ id, medianUs }) => `${briefDuration(medianUs)} for “${id}”`))}.`,
+    `The median read took ${listed(readers.map(({ id, medianUs }) => `${briefDuration(medianUs)} for “${id}”`))}.`,
   alerts: (fired: readonly { readonly alert: string; readonly at: number }[], rules: number) =>
     fired.length === 0
       ? `None of the ${rules} alert rules fired.`
-      : `${sentenceCase(spellCount(fired.length))} of the ${rules} alert rules fired: ${formatList(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
+      : `${sentenceCase(spellCount(fired.length))} of the ${rules} alert rules fired: ${listed(fired.map(({ alert, at }) => `${alert} at ${secondsWithTenths(at)}`))}.`,
   joins: (joins: readonly { readonly policy: string; readonly epochs: readonly number[] }[]) =>
-    `The join read ${formatList(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
+    `The join read ${listed(joins.map(({ policy, epochs }) => `${epochs.length === 1 ? 'epoch' : 'a mix of epochs'} ${epochs.join(' and ')} under “${policy}”`))}.`,
   pdLeaders: (members: readonly string[]) =>
     members.length > NAMED_LEADERS_MAX
       ? `PD elected a leader ${members.length} times.`

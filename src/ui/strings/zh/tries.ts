@@ -2,9 +2,34 @@ import { formatRoundedMs, kilobytes } from '../../../model/words/amounts.ts';
 import type { TriesStrings } from '../en/tries.ts';
 import { runbookZh } from './runbook.ts';
 
-const usualAfter = (ms: number) => (ms === 0 ? '集群立即恢复正常' : `${formatRoundedMs(ms)} 后集群恢复正常`);
+const timedSentences: TriesStrings['timedSentences'] = (label) => {
+  const time = label ?? formatRoundedMs;
+  const after = (ms: number) => `${time(ms)} ${label ? '时' : '后'}`;
+  const within = (ms: number) => `${time(ms)} ${label ? '之前' : '内'}`;
+  const recovers = (ms: number) => (ms === 0 ? '集群立即恢复正常' : `${after(ms)}集群恢复正常`);
+  return {
+    heals: (ms) => `若不干预，${recovers(ms)}。`,
+    lasts: (ms, isUnconfirmed) =>
+      `若不干预，${after(ms)}${isUnconfirmed ? '看似正常，但持续时间还不足以确认' : '仍未恢复'}。`,
+    noneHelps: (ms) => `没有缓解措施能在 ${within(ms)}让集群完全恢复正常。`,
+    noneFit: (ms) => `没有值得推荐的缓解措施能在 ${within(ms)}让集群完全恢复正常。`,
+    waitingWins: (ms) => `等待最好：无需干预，${recovers(ms)}。`,
+    waitingTies: (ms) => `没有缓解措施胜过等待：无需干预，${recovers(ms)}。`,
+    best: (name, ms) => `${name}最好：${recovers(ms)}。`,
+    tie: (names, ms) => `${names.join('、')}不相上下。采用第一个，${recovers(ms)}。`,
+    waitingKeepsUp: (ms) => `就写入和同步延迟而言，没有缓解措施胜过等待：无需干预，${recovers(ms)}。`,
+    wholeWith: (name, ms) => `采用${name}，${after(ms)}所有 Region 补齐副本。`,
+    wholeAlone: (ms) => `若不干预，${after(ms)}所有 Region 补齐副本。`,
+    staysShort: (ms) => `若不干预，${after(ms)}仍有 Region 缺副本。`,
+    scaleInEndsWith: (name, ms) => `采用${name}，缩容在 ${after(ms)}结束。`,
+    endsByItself: (ms) => `造成阻塞的任务预计在约 ${after(ms)}自行完成，超出了模拟的时间范围。`,
+    outranked: (name, ms, why) => `${name}恢复更快（${time(ms)}），但排名靠后，因为${why}。`,
+  };
+};
 
 export const triesZh: TriesStrings = {
+  ...timedSentences(),
+  timedSentences,
   nothing: '什么也不做',
   quote: (name) => `“${name}”`,
   sentences: (parts) => parts.join(''),
@@ -20,31 +45,15 @@ export const triesZh: TriesStrings = {
   leftOut: (subjects) =>
     `即使没有这起故障，${subjects.join('、')} 也不健康。Raftide 无法判断它怎样才算正常，只评估其余部分。`,
   stays: '集群健康，无需干预。',
-  heals: (ms) => `若不干预，${usualAfter(ms)}。`,
-  lasts: (ms, isUnconfirmed) =>
-    `若不干预，${formatRoundedMs(ms)} 后${isUnconfirmed ? '看似正常，但持续时间还不足以确认' : '仍未恢复'}。`,
-  noneHelps: (ms) => `没有缓解措施能在 ${formatRoundedMs(ms)} 内让集群完全恢复正常。`,
   inPart: (name) => `${name}有部分效果。`,
-  waitingWins: (ms) => `等待最好：无需干预，${usualAfter(ms)}。`,
-  waitingTies: (ms) => `没有缓解措施胜过等待：无需干预，${usualAfter(ms)}。`,
-  best: (name, ms) => `${name}最好：${usualAfter(ms)}。`,
-  tie: (names, ms) => `${names.join('、')}不相上下。采用第一个，${usualAfter(ms)}。`,
-  waitingKeepsUp: (ms) => `就写入和同步延迟而言，没有缓解措施胜过等待：无需干预，${usualAfter(ms)}。`,
   noWait: '写入和 changefeed 都没有受阻。',
   remains: (parts) => `但${parts.join('，')}。`,
   speedsUp: (name) => `${name}最好，因为它留下的影响更小。`,
-  wholeWith: (name, ms) => `采用${name}，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
-  wholeAlone: (ms) => `若不干预，${formatRoundedMs(ms)} 后所有 Region 补齐副本。`,
-  staysShort: (ms) => `若不干预，${formatRoundedMs(ms)} 后仍有 Region 缺副本。`,
-  noneFit: (ms) => `没有值得推荐的缓解措施能在 ${formatRoundedMs(ms)} 内让集群完全恢复正常。`,
   staysOffline: (stores) =>
     `若不干预，${stores.map((store) => `store ${store}`).join('、')} 会一直处于 Offline 状态，缩容无法完成。`,
-  scaleInEndsWith: (name, ms) => `采用${name}，缩容在 ${formatRoundedMs(ms)} 后结束。`,
   unconfirmed: (name) => `采用${name}后集群看似正常，但模拟时间太短，还不能确认已恢复。`,
-  endsByItself: (ms) => `造成阻塞的任务预计在约 ${formatRoundedMs(ms)} 后自行完成，超出了模拟的时间范围。`,
   lostToGc: (changefeed) =>
     `${changefeed} 尚未同步的变更已被 GC 清理，直接恢复会丢失数据。请重新向下游导入全量数据，再以该份数据的时间戳为起点新建 changefeed。`,
-  outranked: (name, ms, why) => `${name}恢复更快（${formatRoundedMs(ms)}），但排名靠后，因为${why}。`,
   outrankedBecause: {
     'stops-server': '它要停止节点，而收益不大',
     'longer-outage': '写入不可用的时间更长',
@@ -58,13 +67,15 @@ export const triesZh: TriesStrings = {
   repairStuck: (why) => `PD 无法替换这些副本：${why}。`,
   lastResort: (name, price) => `最后的手段是${name}：${price}。`,
   wouldHelp: (name, system) => `${name}会有效，但 ${system} 没有这样的命令。`,
-  searched: ({ weaker, inVain, untried }) => [
+  searched: ({ weaker, redundant, inVain }) => [
     ...(weaker > 0 ? [`另有 ${weaker} 种缓解措施有效，但效果较差。`] : []),
+    ...(redundant > 0 ? [`有 ${redundant} 种组合并不比其中的单个步骤更好。`] : []),
     ...(inVain > 0 ? [`另有 ${inVain} 种缓解措施没有效果。`] : []),
-    ...(untried > 0 ? [`还有 ${untried} 种可能性较小的缓解措施未测试。`] : []),
   ],
+  untried: (count) => `另有 ${count} 种缓解措施不太可能更好，搜索时已跳过。`,
   unlisted: {
     weaker: (names) => `效果较差：${names.join('；')}。`,
+    redundant: (names) => `并不比其中的单个步骤更好：${names.join('；')}。`,
     inVain: (names) => `没有效果：${names.join('；')}。`,
   },
   origin: (incidentAt, delayMs) =>
