@@ -47,7 +47,7 @@ export interface Tracks extends TimeRange {
   readonly regions: readonly RegionTrack[];
   readonly regionCount: number;
   readonly map: RegionMap | null;
-  /** The stores by zone, the captures, then the rest. Only upstream stores and captures are listed even if nothing disturbed them. */
+  /** The stores by zone, the captures, then the rest. The rest are listed only if disturbed, but PD's members all or none. */
   readonly servers: readonly ServerTrack[];
   /** The tracks that caused the query's `lag`, and the period in which that lag built up; null without a `lag`. */
   readonly culprits: (TimeRange & { readonly tracks: readonly TrackId[] }) | null;
@@ -79,7 +79,7 @@ export interface LagTrack {
   readonly lines: LagLines;
   /** The periods in which the lag was abnormally high. */
   readonly spikes: readonly (TimeRange & { readonly peak: LagPoint })[];
-  /** What held the lag back during its spikes, in order and without overlaps. */
+  /** What caused the spikes, in order and without overlaps. A cause can begin before the lag is abnormal. */
   readonly holds: readonly Hold[];
   /** A view's committed epoch over time. */
   readonly epochs: readonly (TimeRange & { readonly epoch: Epoch })[];
@@ -89,6 +89,8 @@ export interface Hold extends TimeRange {
   readonly says: CauseStatement;
   /** What the cause blocked, such as the election in a Region. */
   readonly blocked: WaitChainLink | null;
+  /** The Regions whose resolved ts the cause blocked, by ID; none if it blocked something else. */
+  readonly regions: readonly RegionId[];
   readonly isFailure: boolean;
 }
 
@@ -110,6 +112,8 @@ export interface RegionTrack extends TimeRange {
   /** The Region's boundaries at the end of the query's range. */
   readonly startWords: string;
   readonly endWords: string;
+  /** Its boundaries at the start of the range, if a split or a merge has moved one since. */
+  readonly before?: { readonly startWords: string; readonly endWords: string };
   readonly splitFrom: RegionId | null;
   readonly mergedInto: RegionId | null;
   /** The leader's store and term over time. Both are 0 without a leader. */
@@ -187,4 +191,13 @@ export interface ServerTrack {
 
 export function regionTrackId(region: RegionId): TrackId {
   return `region:${region}`;
+}
+
+export function isTroubled({ health, faults }: ServerState): boolean {
+  return health !== 'up' || faults.length > 0;
+}
+
+/** True if a server's clock jumps or drifts. */
+export function hasClockChanges({ jumps, clock }: ServerTrack): boolean {
+  return jumps.length > 0 || clock.some(({ fromUs, toUs }) => fromUs !== toUs);
 }

@@ -1,29 +1,22 @@
-import type { TimeAxisMark } from '../model/series.ts';
 import { timeTicks } from '../model/ticks.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
 import { PAINTS } from './colors.ts';
-import { FONTS, LabelLane, LINE_PX } from './pen.ts';
+import { placeFlags, textOfMark } from './flags.ts';
+import { LabelLane } from './label-lane.ts';
+import { FONTS, LINE_PX } from './pen.ts';
 import type { Pen } from './pen.ts';
 import { linePath } from './shapes.ts';
 import type { Color } from './shapes.ts';
 
 /** The height of the time axis, which is the top of the drawing. The labels of the actions hang below it. */
 export const AXIS_PX = 19;
-const LANES_MAX = 3;
 const US_PER_MIN = 60 * US_PER_S;
 /** From this time after an origin on, a tick is labeled in minutes and seconds, as in an incident report's text. */
 export const MINUTES_FROM_US = 10 * US_PER_MIN;
 const TICK_SPACING_PX = 84;
 /** With more actions than one for every so many pixels, they get no lines across the tracks. */
 const RULE_SPACING_PX = 24;
-
-const MARK_COLORS: Readonly<Partial<Record<TimeAxisMark['kind'], Color>>> = {
-  violation: 'bad',
-  fault: 'warn',
-  refused: 'warn',
-  heal: 'ok',
-};
 
 /** A vertical line across all tracks. */
 export interface Rule {
@@ -65,11 +58,12 @@ export function drawHead(pen: Pen): { height: number; rules: Rule[] } {
   }
   pen.path(PAINTS.baseline, linePath(pen.left, AXIS_PX - 0.5, pen.right, AXIS_PX - 0.5));
 
-  const flags = placeFlags(pen);
+  const name = pen.firstFitting([pen.labels.actions, pen.labels.actionsBriefly], pen.left - 8, FONTS.name);
+  const flags = placeFlags(pen, pen.width(name, FONTS.name) + 12);
   // There are always two lanes, so that the tracks do not move up and down while the range changes.
   const lanes = Math.max(2, ...flags.map(({ lane }) => lane + 1));
   const height = AXIS_PX + lanes * LINE_PX + 8;
-  pen.text(pen.firstFitting([pen.labels.actions], pen.left - 8, FONTS.name), 4, height - 6 - LINE_PX / 2, {
+  pen.text(name, 4, height - 6 - LINE_PX / 2, {
     font: FONTS.name,
     color: 'ink',
   });
@@ -85,62 +79,7 @@ export function drawHead(pen: Pen): { height: number; rules: Rule[] } {
     pen.path({ color, strokeWidth: 1.2 }, linePath(x, top, x, height));
     const w = pen.text(text, textX, y, { color, font: FONTS.strong });
     const box = { x: Math.min(x, textX), y: top - 1, w: w + 4, h: text === '' ? 7 : LINE_PX };
-    for (const mark of marks) pen.event(box, '', mark.at, () => ({ title: textOf(pen, mark) }));
+    for (const mark of marks) pen.event(box, '', mark.at, () => ({ title: textOfMark(pen, mark) }));
   }
   return { height, rules: flags.length * RULE_SPACING_PX > pen.sheet.plot.w ? [] : flags };
-}
-
-/** The actions at one place of the axis. `lane` counts upward from the tracks. */
-interface Flag extends Rule {
-  readonly marks: readonly TimeAxisMark[];
-  readonly lane: number;
-  readonly text: string;
-  readonly textX: number;
-}
-
-function textOf({ sheet, labels }: Pen, { kind, says }: TimeAxisMark): string {
-  return kind === 'refused' ? labels.refused(sheet.words.say(says)) : sheet.words.say(says);
-}
-
-/**
- * Gives each action's label the lowest lane with room for it. A label stands to the right of its pole, which passes through the lanes
- * below, so the labels are placed from right to left.
- */
-function placeFlags(pen: Pen): Flag[] {
-  const groups: TimeAxisMark[][] = [];
-  for (const mark of pen.sheet.tracks.marks.filter(({ at }) => pen.showsTime(at))) {
-    const group = groups.at(-1);
-    if (group !== undefined && pen.x(mark.at) - pen.x(group[0]?.at ?? 0) < 3) group.push(mark);
-    else groups.push([mark]);
-  }
-  const limits = Array.from({ length: LANES_MAX }, () => pen.sheet.width);
-  const flags = groups.toReversed().map((marks, index): Flag => {
-    const main = marks.find(({ kind }) => kind === 'violation') ?? (marks[0] as TimeAxisMark);
-    const [x, color] = [pen.x(main.at), MARK_COLORS[main.kind] ?? 'ink2'];
-    const rooms = limits.map((limit) => limit - x - 8);
-    const unlabeled = { marks, x, color, lane: 0, text: '', textX: x };
-    if (Math.max(...rooms) < 40 && index > 0 && index < groups.length - 1) return unlabeled;
-    const whole = `${textOf(pen, main)}${marks.length > 1 ? ` (+${marks.length - 1})` : ''}`;
-    const w = pen.width(whole, FONTS.strong);
-    // The last label goes to the left of its pole if the drawing ends too soon. It takes the top lane, which no other pole then reaches.
-    if (index === 0 && w > (rooms[0] ?? 0) && w < x - pen.left) {
-      limits.fill(x).splice(-1, 1, x - w - 4);
-      return { ...unlabeled, lane: LANES_MAX - 1, text: whole, textX: x - w - 4 };
-    }
-    const fitting = rooms.findIndex((room) => room >= w);
-    // Nothing is to the left of the first pole, so its label can go there too.
-    if (
-      index === groups.length - 1 &&
-      fitting !== 0 &&
-      w + 16 < x - pen.width(pen.labels.actions, FONTS.name) &&
-      x <= (limits[0] ?? 0)
-    )
-      return { ...unlabeled, text: whole, textX: x - w - 4 };
-    const lane = fitting < 0 ? rooms.indexOf(Math.max(...rooms)) : fitting;
-    const text = pen.fitted([whole], rooms[lane] ?? 0, FONTS.strong);
-    if (text === '') return unlabeled;
-    limits.fill(x, 0, lane + 1);
-    return { marks, x, color, lane, text, textX: x + 4 };
-  });
-  return flags.reverse();
 }

@@ -25,6 +25,11 @@ export function storeColorOf({ servers }: Tracks, store: StoreId): { color: Colo
   return { color: STORE_COLORS[lowerIds % length] ?? 'ink3', round: Math.floor(lowerIds / length) % 2 };
 }
 
+/** Returns the tint of a lane, in the color of the band below it, so that the two read as one track. */
+export function lanePaintOf(color: Color): Paint {
+  return { color, opacity: 0.08 };
+}
+
 /** The paint of a band that stands for a store. Text on it stays legible in every theme. */
 export function storePaintOf(tracks: Tracks, store: StoreId): Paint {
   const { color, round } = storeColorOf(tracks, store);

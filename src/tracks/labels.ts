@@ -3,6 +3,7 @@ import type { RegionId, StoreId } from '../model/ids.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import { formatCount } from '../model/words/amounts.ts';
 import type { TextOrStatement } from '../model/words/index.ts';
+import { formatRegions } from '../model/words/outcome.ts';
 
 /** Everything that the Timeline's drawing needs to know about a language. */
 export interface TrackWords {
@@ -18,7 +19,10 @@ export type TrackLabels = typeof ENGLISH_TRACK_LABELS;
 
 /** The English labels of the Timeline's drawing. Durations, times and keys arrive formatted. */
 export const ENGLISH_TRACK_LABELS = {
-  actions: 'Actions',
+  actions: 'Actions and faults',
+  actionsBriefly: 'Actions',
+  together: (actions: readonly string[]) => actions.join('; '),
+  andMore: (first: string, count: number) => `${first} and ${count} more`,
   refused: (reason: string) => `refused: ${reason}`,
   period: (from: string, to: string, length: string) => `${from} to ${to} (${length})`,
   since: (from: string, length: string) => `since ${from} (${length} so far)`,
@@ -45,6 +49,9 @@ export const ENGLISH_TRACK_LABELS = {
   peak: (lag: string) => `The lag peaks at ${lag}`,
   heldBack: (cause: string) => `Held back because ${cause}`,
   blocks: (cause: string, blocked: string) => `${cause}, blocking ${blocked}`,
+  itsSpans: 'its spans',
+  keepsLock: (cause: string, store: StoreId, key: string, region: RegionId) =>
+    `${cause}, so store ${store} keeps the lock on “${key}” (Region ${region})`,
   epoch: (epoch: number) => `epoch ${epoch}`,
   committed: (epoch: number) => `Committed epoch ${epoch}`,
 
@@ -56,12 +63,15 @@ export const ENGLISH_TRACK_LABELS = {
   regionsLagNoteBriefly: (top: string) => `leader; resolved-ts lag (0 to ${top})`,
   max: 'max',
   region: (id: number) => `Region ${id}`,
-  regionList: (ids: readonly number[]): string =>
-    `${ids.length > 1 ? 'Regions' : 'Region'} ${ids.slice(0, 3).join(', ')}${ids.length > 3 ? ', …' : ''}`,
+  regionList: (ids: readonly RegionId[]): string =>
+    ids.length > 3
+      ? `Regions ${ids.slice(0, 3).join(', ')} and ${formatCount(ids.length - 3)} more`
+      : formatRegions(ids),
   store: (id: number) => `store ${id}`,
   term: (term: number) => `term ${term}`,
   leader: (store: StoreId, term: number) => `Leader on store ${store}, term ${term}`,
   noLeader: 'no leader',
+  leaderTroubled: (store: StoreId, state: string) => `Store ${store} is still the leader: ${state}`,
   resolvedLagIs: (lag: string) => `Resolved-ts lag: ${lag}`,
   resolvedTsLate: 'The resolved ts is late',
   splitFrom: (region: RegionId) => `split from Region ${region}`,
@@ -83,11 +93,11 @@ export const ENGLISH_TRACK_LABELS = {
   leaderOn: (store: StoreId) => `Leader on store ${store}`,
   writeRate: (rate: string) => `${rate} writes/s`,
   notCaptured: 'no resolved ts',
-  normalLag: (limit: string) => `normal (up to ${limit})`,
+  normalLag: (limit: string) => `≤ ${limit} on the map`,
 
   stores: 'Stores',
-  storesNote: 'state, and the offset of the clock',
-  clock: 'clock',
+  storesNote: 'state; at right, the wall clock’s offset from true time at the end of this range',
+  clock: 'offset',
   storeCount: (count: number) => `${count} stores`,
   otherStores: (count: number) => `${count} other stores`,
   storeList: (ids: readonly number[]) => `stores ${ids.join(', ')}`,
@@ -101,9 +111,9 @@ export const ENGLISH_TRACK_LABELS = {
   spans: (count: number): string => (count === 1 ? '1 span' : `${count} spans`),
   leaseHeld: 'lease held',
   noLease: 'no lease',
-  clockIs: (offset: string) => `Clock offset: ${offset}`,
-  wallJump: (by: string) => `clock jumps ${by}`,
-  hybridJump: (by: string) => `HLC jumps ${by}`,
+  clockIs: (offset: string) => `Wall clock offset: ${offset}`,
+  wallJump: (server: string, by: string) => `${server}’s wall clock jumps ${by}`,
+  hybridJump: (server: string, by: string) => `${server}’s HLC jumps ${by}`,
 
   legend: {
     slowWrite: 'delayed write',
@@ -112,10 +122,14 @@ export const ENGLISH_TRACK_LABELS = {
     late: 'abnormal lag',
     leader: 'leader, colored by store',
     noLeader: 'no leader',
-    election: 'election or merge step',
-    subscription: 'subscription and scan',
+    troubledLeader: 'fault on the leader',
+    down: 'down',
+    recoveryStep: 'recovery step',
+    election: 'leader change',
+    attempt: 'election attempt',
+    mergeStep: 'merge step',
+    subscription: 'subscribed',
     error: 'subscription error',
-    jump: 'clock jump',
     fault: 'active fault',
   },
 };

@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { asRegionId, asStoreId } from '../model/ids.ts';
-import type { RegionTrack, ServerTrack, Tracks } from '../model/tracks.ts';
+import type { Hold, RegionTrack, ServerTrack, Tracks } from '../model/tracks.ts';
 import { ENGLISH_TRACK_WORDS as words } from './english.ts';
 import { layoutTracks } from './layout.ts';
-import { briefly } from './pen.ts';
+import { briefly } from './format.ts';
 import { eventsAmong, readAt, xAtTime } from './readings.ts';
 import { LIGHT_TRACK_COLORS } from './shapes.ts';
+import type { TextShape } from './shapes.ts';
 import { tracksToSvg } from './svg.ts';
 
 const S = 1_000_000;
@@ -115,6 +116,89 @@ test('the healthy stores of a large cluster share a track, unless they are highl
 test('long after its origin, the axis counts in minutes and seconds', () => {
   const layout = layoutTracks(TRACKS, { words, width: 860, origin: -1_796 * S });
   expect(tracksToSvg(layout, { title: '' })).toMatch(/>T\+29 min 58 s<.*>T\+30 min<.*>T\+30 min 2 s</s);
+});
+
+/** Returns the texts that a drawing has, after some changes to the tracks. */
+function textsWith(changes: Partial<Tracks>): TextShape[] {
+  const { head, body, foot } = layoutTracks({ ...TRACKS, ...changes }, { width: 1_200, words });
+  return [head, body, foot].flatMap(({ shapes }) => shapes.filter((shape) => shape.is === 'text'));
+}
+
+const wordsWith = (changes: Partial<Tracks>) => textsWith(changes).map(({ text }) => text);
+
+function heldBy(changes: Partial<Hold>): Partial<Tracks> {
+  const down: Hold = {
+    from: S,
+    to: 2 * S,
+    says: ['cause.down', 'store-3'],
+    blocked: null,
+    regions: [],
+    isFailure: true,
+  };
+  const lag = { id: 'changefeed:cf-1', name: 'cf-1', lines: [], spikes: [], epochs: [] };
+  return { lags: [{ ...lag, of: 'changefeed', holds: [{ ...down, ...changes }] }] };
+}
+
+test.each<[Partial<Hold>, string]>([
+  [{ regions: [3, 6] }, 'store 3 is down, blocking Regions 3 and 6'],
+  [{ regions: [1, 2, 3, 4, 5] }, 'store 3 is down, blocking Regions 1, 2, 3 and 2 more'],
+  [
+    { blocked: ['via.lock', 'x', 4, 1, 0], regions: [1, 4] },
+    'store 3 is down, so store 1 keeps the lock on “x” (Region 4), blocking Regions 1 and 4',
+  ],
+  [
+    { says: ['cause.down', 'capture-b'], blocked: ['via.span', '[g, n)', 'capture-b'] },
+    'capture B is down, blocking its spans',
+  ],
+])('a cause says all that it blocked: %j', (hold, text) => {
+  expect(wordsWith(heldBy(hold))).toContain(text);
+});
+
+test('the label of a recovery step ends with its bar', () => {
+  const changes = heldBy({ isFailure: false, regions: [3, 6], to: 1.6 * S });
+  const { x = NaN, w = NaN } = textsWith(changes).find(({ text }) => text.startsWith('store 3 ')) ?? {};
+  expect(x + w).toBeLessThanOrEqual(xAtTime(layoutTracks(TRACKS, { width: 1_200, words }), 1.6 * S));
+});
+
+test('simultaneous actions are all named, and one without room on its right is named on its left', () => {
+  const actions = [
+    [1, 'kill pd-2'],
+    [1, 'kill pd-3'],
+    [6, 'first'],
+    [6.1, 'second action'],
+    [6.2, 'third action'],
+    [6.3, 'fourth action'],
+  ] as const;
+  const marks = actions.map(([at, says]) => ({ at: at * S, kind: 'command' as const, says, command: null }));
+  expect(wordsWith({ marks })).toEqual(
+    expect.arrayContaining([
+      'kill pd-2; kill pd-3',
+      'first',
+      'second action',
+      'third action',
+      'fourth action',
+    ]),
+  );
+});
+
+test('a moved boundary, a clock jump and a color with two meanings explain themselves', () => {
+  const regions = [...TRACKS.regions, region(4, { before: { startWords: '0', endWords: 'b' } })];
+  const servers = [
+    { ...store(1), jumps: [{ at: S, clock: 'hybrid' as const, byUs: 3 * S }] },
+    store(2, 'down'),
+  ];
+  expect(wordsWith({ regions, servers })).toEqual(
+    expect.arrayContaining(['[0→a, b)', 'store 1’s HLC jumps +3 s', 'no leader / down']),
+  );
+});
+
+test('a leader is marked while its store is paused', () => {
+  const states = [{ from: S, to: 2 * S, health: 'paused' as const, faults: [] }];
+  const { body } = layoutTracks({ ...TRACKS, servers: [{ ...store(2), states }] }, { width: 1_000, words });
+  const readings = eventsAmong(body.spots).map((spot) => spot.read(spot.at, spot.y));
+  expect(readings.filter((each) => each?.title === 'Store 2 is still the leader: paused')).toMatchObject([
+    { track: 'region:3', at: S },
+  ]);
 });
 
 test('keys and titles stay text in the SVG', () => {

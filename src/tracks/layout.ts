@@ -6,14 +6,16 @@ import type { Rule } from './axis.ts';
 import { PAINTS } from './colors.ts';
 import type { TrackWords } from './labels.ts';
 import { lagRow } from './lag-row.ts';
+import { drawLegend, legendHeight } from './legend.ts';
 import { mapGroup } from './map-row.ts';
 import { FONTS, LINE_PX, Pen } from './pen.ts';
-import type { Sheet, Spot } from './pen.ts';
-import { drawForksAndJoins, regionGroup } from './region-rows.ts';
+import type { Part, Sheet } from './pen.ts';
+import { drawForksAndJoins } from './forks.ts';
+import { regionGroup } from './region-rows.ts';
 import type { Row, RowGroup } from './row.ts';
 import { serverGroups } from './server-rows.ts';
 import { estimateTextWidth, linePath } from './shapes.ts';
-import type { Shape, TrackFont } from './shapes.ts';
+import type { TrackFont } from './shapes.ts';
 import { writesRow } from './writes-row.ts';
 
 export interface TracksLayoutOptions {
@@ -36,13 +38,6 @@ export interface TracksLayoutOptions {
   /** A line below the legend, such as where the picture comes from. */
   readonly footnote?: string;
   readonly measure?: (text: string, font: TrackFont) => number;
-}
-
-/** One of the three parts of the drawing, which lie below each other. Each has its own origin, so the body can scroll between the others. */
-export interface Part {
-  readonly height: number;
-  readonly shapes: readonly Shape[];
-  readonly spots: readonly Spot[];
 }
 
 export interface PlacedRow {
@@ -71,8 +66,8 @@ const NARROW_PX = 560;
 const MARGINS_PX = { wide: { names: 150, scales: 54 }, narrow: { names: 66, scales: 48 } };
 /** The margin for the names grows up to this share of the width, to fit the long IDs of a pasted cluster. */
 const NAMES_SHARE_MAX = 0.28;
-/** The room that the margin keeps after a long name, enough for a zone. */
-const DETAIL_PX = 48;
+/** The room that the margin keeps after a long name, enough for a zone or two short keys. */
+const DETAIL_PX = 64;
 
 export function defaultMapMeasure({ form }: Pick<Tracks, 'form'>): MapMeasure {
   return form === 'map' ? 'writes' : 'lag';
@@ -295,28 +290,4 @@ function drawName(
   const w = pen.text(name, x, y, { font: FONTS.name, color: isHighlighted ? 'accent' : 'ink' });
   if (isTwoLines) pen.text(pen.fitted([detail], room), x, y + LINE_PX, { color: 'ink3' });
   else pen.text(pen.fitted([detail], room - w - 6), x + w + 6, y, { color: 'ink3' });
-}
-
-function legendHeight(lines: number): number {
-  return lines * (LINE_PX + 1) + 7;
-}
-
-function drawLegend(sheet: Sheet, footnote = ''): Part {
-  const pen = new Pen(sheet);
-  let [x, line] = [6, 0];
-  for (const { text, glyph, ...paint } of sheet.legend.values()) {
-    const w = 14 + pen.width(text);
-    if (x > 6 && x + w > sheet.width) [x, line] = [6, line + 1];
-    const y = legendHeight(line) + LINE_PX / 2 - 2;
-    if (glyph === undefined) pen.rect(paint, { x, y: y - 4.5, w: 10, h: 9 });
-    else pen.glyph(glyph, paint.color, x + 5, y);
-    pen.text(text, x + 14, y);
-    x += w + 13;
-  }
-  if (footnote !== '')
-    pen.text(pen.fitted([footnote], sheet.width - 12), 6, legendHeight(++line) + LINE_PX / 2 - 2, {
-      color: 'ink3',
-    });
-  pen.path(PAINTS.baseline, linePath(0, 1.5, sheet.width, 1.5));
-  return { height: legendHeight(line + 1), shapes: pen.shapes, spots: [] };
 }

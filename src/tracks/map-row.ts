@@ -6,7 +6,8 @@ import { regionTrackId } from '../model/tracks.ts';
 import type { MapMeasure, RegionMap, TrackId, Tracks } from '../model/tracks.ts';
 import { PAINTS, storeColorOf } from './colors.ts';
 import type { TrackLabels } from './labels.ts';
-import { briefly, LINE_PX } from './pen.ts';
+import { briefly } from './format.ts';
+import { LINE_PX } from './pen.ts';
 import type { LegendItem, Pen, Reading } from './pen.ts';
 import { ESSENTIAL } from './row.ts';
 import type { RowGroup } from './row.ts';
@@ -14,7 +15,7 @@ import { linePath } from './shapes.ts';
 
 const ID = 'map';
 /** The opacities of the steps of a color scale. */
-const STEPS = [0.22, 0.45, 0.7, 0.95];
+const STEPS = [0.22, 0.46, 0.7, 0.95];
 /** The boundaries between Regions are drawn if a band is at least this high. */
 const BOUNDARY_BAND_PX = 5;
 /** With more stores than this, their colors repeat, so the legend cannot list them. */
@@ -75,9 +76,10 @@ function scaleOf(pen: Pen, map: RegionMap, measure: MapMeasure): (cell: number) 
     return (cell) => items.get(map.leaders[cell] ?? 0) ?? noLeader;
   }
   const [lateUs, highestUs] = [highestOf(map.lateUs), highestOf(map.lags)];
-  const normal: LegendItem = { color: 's1', opacity: 0.16, text: labels.normalLag(briefly(lateUs)) };
-  const notCaptured = { color: 'ink3', opacity: 0.06, text: labels.notCaptured } as const;
-  if (map.lags.some((us) => us >= 0)) pen.explain(normal);
+  const normal: LegendItem = { ...PAINTS.lag, text: labels.normalLag(briefly(lateUs)) };
+  const notCaptured = { color: 'ink3', opacity: 0.03, text: labels.notCaptured } as const;
+  if (map.lags.some((us) => us >= 0))
+    for (const text of [labels.legend.lag, normal.text]) pen.explain({ ...normal, text });
   const isLate = (us: number, cell: number) => us > (map.lateUs[Math.floor(cell / map.bands.length)] ?? 0);
   const stepUs = (highestUs - Math.min(lateUs, highestUs / 2)) / STEPS.length;
   const bounds = STEPS.map((_, i) => highestUs - (STEPS.length - 1 - i) * stepUs).filter(

@@ -1,8 +1,10 @@
 import type { TimeRange } from '../model/range.ts';
-import { formatDuration, formatTimeToMs, formatTimeToUs, US_PER_MS, US_PER_S } from '../model/time.ts';
+import { formatDuration, formatTimeToMs, formatTimeToUs, US_PER_S } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TrackId, Tracks } from '../model/tracks.ts';
 import type { LagSampleRef, WriteId } from '../model/waterfall.ts';
+import { PAINTS } from './colors.ts';
+import { capitalized } from './format.ts';
 import type { TrackLabels, TrackWords } from './labels.ts';
 import { GLYPHS, px, rectPath } from './shapes.ts';
 import type { Box, Color, Glyph, Paint, Shape, TextShape, TrackFont } from './shapes.ts';
@@ -38,6 +40,13 @@ export interface Spot extends Box {
   readonly read: (at: SimTime, y: number) => Reading | null;
 }
 
+/** One of the three parts of the drawing, which lie below each other. Each has its own origin, so the body can scroll between the others. */
+export interface Part {
+  readonly height: number;
+  readonly shapes: readonly Shape[];
+  readonly spots: readonly Spot[];
+}
+
 /** One entry of the legend. Without a `glyph` it shows a swatch. */
 export interface LegendItem extends Paint {
   readonly text: string;
@@ -47,7 +56,7 @@ export interface LegendItem extends Paint {
 export interface TextStyle {
   readonly font?: TrackFont;
   readonly color?: Color;
-  /** If true, the text hides the grid lines behind it. */
+  /** If true, the text hides the grid lines and the actions' lines behind it. It never hides data. */
   readonly isBacked?: boolean;
 }
 
@@ -82,9 +91,11 @@ export class Pen {
   }
 
   get shapes(): Shape[] {
+    const own = [...this.paths.values()];
     const paths = [
-      ...this.paths.values(),
-      { paint: { color: 'panel', opacity: 0.85 } as const, d: this.backing },
+      ...own.filter(({ paint }) => paint === PAINTS.grid),
+      { paint: { color: 'panel' } as const, d: this.backing },
+      ...own.filter(({ paint }) => paint !== PAINTS.grid),
     ];
     return [
       ...paths.flatMap(({ paint, d }): Shape[] => (d === '' ? [] : [{ is: 'path', ...paint, d }])),
@@ -144,7 +155,7 @@ export class Pen {
   ): number {
     if (text === '') return 0;
     const w = this.width(text, font);
-    if (isBacked === true) this.backing += rectPath({ x: x - 1, y: y - 5.5, w: w + 2, h: 11 });
+    if (isBacked === true) this.backing += rectPath({ x: x - 1, y: y - 6, w: w + 2, h: 12 });
     this.texts.push({ is: 'text', text, x: px(x), y: px(y + 0.36 * font.px), w, color, ...font });
     return w;
   }
@@ -210,68 +221,4 @@ export class Pen {
     };
     this.spots.push({ ...box, x: box.x - margin, w: box.w + 2 * margin, at, read });
   }
-}
-
-/** A line of labels, which hands out places so that no two overlap. */
-export class LabelLane {
-  private readonly taken: (readonly [from: number, to: number])[] = [];
-
-  constructor(
-    private readonly left: number,
-    private readonly right: number,
-  ) {}
-
-  take(from: number, to: number): void {
-    this.taken.push([from, to]);
-  }
-
-  /** Returns the free stretch around `x`, with a gap to its neighbors; null if `x` is taken. */
-  freeAround(x: number): readonly [from: number, to: number] | null {
-    let [left, right] = [this.left, this.right];
-    for (const [from, to] of this.taken) {
-      if (from <= x && x <= to) return null;
-      if (to < x) left = Math.max(left, to + 4);
-      else right = Math.min(right, from - 4);
-    }
-    return [left, right];
-  }
-
-  /** Writes the longest of `texts` that fits to the right of `x`, or else to the left of `leftOf`. Returns false if none fits. */
-  place(
-    pen: Pen,
-    texts: readonly string[],
-    x: number,
-    y: number,
-    style: TextStyle,
-    leftOf?: number,
-  ): boolean {
-    const after = pen.firstFitting(texts, (this.freeAround(x)?.[1] ?? x) - x, style.font);
-    const room = leftOf === undefined ? 0 : leftOf - (this.freeAround(leftOf)?.[0] ?? leftOf);
-    const text = after || pen.firstFitting(texts, room, style.font);
-    if (text === '') return false;
-    const start = after === '' ? (leftOf ?? x) - pen.width(text, style.font) : x;
-    this.take(start, start + pen.text(text, start, y, style));
-    return true;
-  }
-}
-
-/** Capitalizes a line, unless it begins with an ID such as `cf-1`. */
-export function capitalized(text: string): string {
-  return /^[a-z]+[-_.]\w/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
-}
-
-/** Formats a duration with two or three digits, for a label: `800 µs`, `2.5 ms`, `240 ms`, `3.4 s`, `12 min`. */
-export function briefly(us: number): string {
-  const units = [
-    [120 * US_PER_S, 60 * US_PER_S, 'min'],
-    [999_500, US_PER_S, 's'],
-    [999.5, US_PER_MS, 'ms'],
-  ] as const;
-  const [, unitUs, unit] = units.find(([leastUs]) => us >= leastUs) ?? [0, 1, 'µs'];
-  const value = us / unitUs;
-  return `${value < 100 && (value < 10 || unit !== 'ms') ? Math.round(value * 10) / 10 : Math.round(value)} ${unit}`;
-}
-
-export function signed(us: number): string {
-  return us === 0 ? '±0' : `${us < 0 ? '−' : '+'}${briefly(Math.abs(us))}`;
 }

@@ -1,6 +1,6 @@
 import type { SimTime } from '../model/time.ts';
-import type { Part, TracksLayout } from './layout.ts';
-import type { Reading, Spot } from './pen.ts';
+import type { TracksLayout } from './layout.ts';
+import type { Part, Reading, Spot } from './pen.ts';
 
 /** Returns the time at an x of the drawing, which may be outside its range. */
 export function timeAtX({ range, plot }: Pick<TracksLayout, 'range' | 'plot'>, x: number): SimTime {

@@ -1,4 +1,5 @@
 import type { TrackId } from '../model/tracks.ts';
+import { LINE_PX } from './pen.ts';
 import type { Pen } from './pen.ts';
 import type { Color } from './shapes.ts';
 
@@ -31,3 +32,8 @@ export interface RowGroup {
 
 /** The interest of a track that is never left out before a Region or a server. */
 export const ESSENTIAL = 1_000;
+
+/** Returns the top of the band in a track that has a lane above its band. */
+export function bandTopOf(y: number, h: number): number {
+  return y + h - LINE_PX - 1;
+}

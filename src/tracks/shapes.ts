@@ -73,12 +73,15 @@ export function linePath(x1: number, y1: number, x2: number, y2: number): string
   return `M${px(x1)} ${px(y1)}L${px(x2)} ${px(y2)}`;
 }
 
-/** The small symbols that mark events, as path data around a center. All are filled, and run clockwise so that overlapping ones leave no holes. */
+/** The small symbols that mark events, as path data around a center. All are filled, and their outlines run clockwise so that overlapping ones leave no holes. */
 export const GLYPHS = {
   dot: (x: number, y: number) => `M${px(x - 2.6)} ${px(y)}a2.6 2.6 0 1 1 5.2 0a2.6 2.6 0 1 1 -5.2 0z`,
   down: (x: number, y: number) => `M${px(x - 3.5)} ${px(y - 3)}h7l-3.5 6.5z`,
   up: (x: number, y: number) => `M${px(x + 3.5)} ${px(y + 3)}h-7l3.5 -6.5z`,
   diamond: (x: number, y: number) => `M${px(x)} ${px(y - 3.5)}l3.5 3.5l-3.5 3.5l-3.5 -3.5z`,
+  hollowDiamond: (x: number, y: number) =>
+    `M${px(x)} ${px(y - 4)}l4 4l-4 4l-4 -4zm0 1.6l-2.4 2.4l2.4 2.4l2.4 -2.4z`,
+  bar: (x: number, y: number) => rectPath({ x: x - 5, y: y - 1.5, w: 10, h: 3 }),
   cross: (x: number, y: number) =>
     `M${px(x)} ${px(y - 1)}l2.5 -2.5l1 1l-2.5 2.5l2.5 2.5l-1 1l-2.5 -2.5l-2.5 2.5l-1 -1l2.5 -2.5l-2.5 -2.5l1 -1z`,
 };

@@ -17,7 +17,7 @@ import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { ENGLISH_TRACK_WORDS } from '../../src/tracks/english.ts';
 import { lagOnLines } from '../../src/tracks/lag-area.ts';
 import { layoutTracks } from '../../src/tracks/layout.ts';
-import { offsetAt } from '../../src/tracks/server-rows.ts';
+import { offsetAt } from '../../src/tracks/clock-lane.ts';
 import { clusterWithHighIds } from '../imported/high-ids.ts';
 import { drawsOf, TEST_ALL } from '../matrix.ts';
 import { RUN_KINDS } from '../run-kinds.ts';

@@ -23,7 +23,7 @@ import { minTsIntervalInForceUs } from '../servers/stores.ts';
 /** The normal lag is the median of the last `most` healthy peaks, and is unknown with fewer than `least`. */
 const USUAL_PEAKS = { least: 2, most: 9 };
 /** Healthy lag peaks differ by about this much. */
-const JITTER_US = 50_000;
+export const JITTER_US = 50_000;
 /**
  * How long the faults must be unchanged and harmless before the cluster counts as settled. From then on only late work is searched for
  * causes, since searching every Region at each sample would dominate the cost of a long run.

@@ -1,14 +1,15 @@
 import { lagAt } from '../../model/journal.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { Hold, LagLines, LagTrack } from '../../model/tracks.ts';
+import type { LagLines, LagTrack, ServerTrack } from '../../model/tracks.ts';
 import type { CheckpointAgeLog } from '../figures/age-log.ts';
+import { JITTER_US } from '../journal/cause-log.ts';
 import type { WaitCauseTrack } from '../journal/cause-log.ts';
 import { lagSpikesOf } from '../journal/disruptions.ts';
 import type { WriteAndLagJournal } from '../journal/journal.ts';
 import type { DisasterLosses } from '../recovery/index.ts';
-import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
-import { HEALTHY_LAG_CAUSES } from '../waterfall/lag.ts';
+import { holdsDuring } from './holds.ts';
+import type { HoldSources } from './holds.ts';
 import type { TrackRecorder } from './recorder.ts';
 import { columnWidthUs, firstInEachColumn, LagLineBuilder } from './thinning.ts';
 import type { Grid } from './thinning.ts';
@@ -16,14 +17,21 @@ import type { Grid } from './thinning.ts';
 /** Returns the lag of each changefeed, the age of the recovery point if the run has one, and the age and epochs of each view. */
 export function lagTracksOf(
   journal: WriteAndLagJournal,
-  { epochs }: TrackRecorder,
+  recorder: TrackRecorder,
+  servers: readonly ServerTrack[],
   losses: DisasterLosses,
   grid: Grid,
   until: SimTime,
 ): LagTrack[] {
+  const { epochs } = recorder;
   const trackOf = (of: 'changefeed' | 'view', name: string, log: CheckpointAgeLog) => {
     const causes = journal.causes.tracks.find((track) => track.of === of && track.id === name);
-    return { of, name, lines: linesOf(log, grid, until), ...spikesAndHolds(causes, log, grid, until) };
+    return {
+      of,
+      name,
+      lines: linesOf(log, grid, until),
+      ...spikesAndHolds(causes, log, grid, until, { recorder, servers }),
+    };
   };
   const changefeeds = [...journal.meter.changefeeds].map(([name, log]) => ({
     id: `changefeed:${name}`,
@@ -75,38 +83,37 @@ function spikesAndHolds(
   log: CheckpointAgeLog,
   grid: Grid,
   until: SimTime,
+  sources: HoldSources,
 ): Pick<LagTrack, 'spikes' | 'holds'> {
   if (causes === undefined || grid.from > until) return { spikes: [], holds: [] };
   const overlaps = ({ from, to }: TimeRange) => from <= grid.to && to >= grid.from;
   const spikes = lagSpikesOf(causes, log, grid.from, Math.min(until, grid.to + LOOKAHEAD_US))
-    .flatMap(({ from, to, peak }) => (peak === null ? [] : { from, to, peak: { at: peak.at, us: peak.us } }))
+    .flatMap(({ from, to, peak }) => (peak === null ? [] : { from, to, peak }))
     .filter(overlaps);
   let end = -Infinity;
   const holds = spikes.flatMap(({ from, to }) => {
     // A spike can date back into the one before it.
     const range = { from: Math.max(from, end), to };
     end = to;
-    return holdsDuring(causes, range);
+    return holdsDuring(causes, range, sources);
   });
-  return { spikes, holds: holds.filter(overlaps) };
+  return {
+    spikes: spikes.map(({ from, to, peak: { at, us, usualUs } }) => ({
+      from: firstTimeAbove(log, usualUs + JITTER_US, { from, to: at }) ?? from,
+      to,
+      peak: { at, us },
+    })),
+    holds: holds.filter(overlaps),
+  };
 }
 
-/** Returns what held a lag back in a range, apart from the waits of a healthy cluster. */
-function holdsDuring(causes: WaitCauseTrack, range: TimeRange): Hold[] {
-  const periods = causes.between(range.from, range.to);
-  return periods.flatMap(({ says, isFailure, blocked, from, to }, index) => {
-    if (HEALTHY_LAG_CAUSES.has(says[0]) || says[0] === 'cause.unknown') return [];
-    // Causes are sampled, so each counts until the next one begins.
-    const next = periods[index + 1]?.from ?? range.to;
-    const end = next - to <= SAMPLE_INTERVAL_US ? next : to;
-    return blocked
-      .map(({ from: since, link }, i) => ({
-        from: Math.max(from, since),
-        to: Math.min(end, blocked[i + 1]?.from ?? end),
-        says,
-        blocked: link,
-        isFailure,
-      }))
-      .filter((hold) => hold.from < hold.to);
-  });
+/** Returns when a lag first exceeded `limitUs` in a range. A spike dates from its cause, but changes in flight keep the lag low for a while. */
+function firstTimeAbove(log: CheckpointAgeLog, limitUs: number, { from, to }: TimeRange): SimTime | null {
+  const steps = log.stepsBetween(from, to);
+  for (const [i, { at, checkpoint }] of steps.entries()) {
+    const end = steps[i + 1]?.at ?? to;
+    const excessUs = checkpoint === null ? 0 : lagAt(checkpoint, end) - limitUs;
+    if (excessUs > 0) return Math.max(from, at, Math.round(end - excessUs));
+  }
+  return null;
 }

@@ -1,7 +1,7 @@
 import type { TimeRange } from '../../model/range.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
-import { regionTrackId } from '../../model/tracks.ts';
+import { hasClockChanges, isTroubled, regionTrackId } from '../../model/tracks.ts';
 import type { LagTrack, ServerTrack, Tracks, TracksQuery } from '../../model/tracks.ts';
 import type { LagSampleRef } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -39,8 +39,8 @@ export function tracksOf(sources: TrackSources, wanted: TracksQuery): Tracks {
   const changefeed = [lag?.id, wanted.changefeed, ...known].find((id) => known.includes(id ?? '')) ?? null;
   const query: RegionQuery = { grid, until, changefeed, samples: recorder.samples.between(range) };
 
-  const lags = lagTracksOf(journal, recorder, analysis.losses, grid, until);
   const servers = recorder.servers.tracks(range, until);
+  const lags = lagTracksOf(journal, recorder, servers, analysis.losses, grid, until);
   const culprits = lag && culpritsOf(lag, sources, query, servers, lags);
   const histories = range.from > until ? [] : recorder.regions.during(range);
   const hasMap = form === 'map' || histories.length > REGION_TRACKS_MAX;
@@ -127,13 +127,14 @@ function serversToShow(
   const placeOf = ({ az }: ServerTrack) => zones.findIndex(({ id }) => id === az);
   const isAlwaysShown = ({ kind, cluster }: ServerTrack) =>
     kind === 'capture' || (kind === 'store' && cluster === 'upstream');
-  const isDisturbed = ({ id, states, jumps, clock }: ServerTrack) =>
-    culprits.includes(id) ||
-    jumps.length > 0 ||
-    clock.some(({ fromUs, toUs }) => fromUs !== toUs) ||
-    states.some(({ health, faults }) => health !== 'up' || faults.length > 0);
+  const isDisturbed = (server: ServerTrack) =>
+    culprits.includes(server.id) || hasClockChanges(server) || server.states.some(isTroubled);
+  // Whether PD has a majority shows only with all its members.
+  const isInDisturbedPd = ({ kind, cluster }: ServerTrack) =>
+    kind === 'pd' &&
+    servers.some((each) => each.kind === kind && each.cluster === cluster && isDisturbed(each));
   const shown = servers.filter(
-    (each) => each.states.length > 0 && (isAlwaysShown(each) || isDisturbed(each)),
+    (each) => each.states.length > 0 && (isAlwaysShown(each) || isDisturbed(each) || isInDisturbedPd(each)),
   );
   return [
     ...shown.filter(({ kind }) => kind === 'store').sort((a, b) => placeOf(a) - placeOf(b)),

@@ -31,7 +31,10 @@ export function inKeyOrder(regions: readonly RegionHistory[], at: SimTime): Regi
 }
 
 /** Returns the highest lag of each Region whose resolved ts was late in `range`. */
-export function lateRegionsIn({ samples, changefeed }: RegionQuery, range: TimeRange): Map<RegionId, number> {
+export function lateRegionsIn(
+  { samples, changefeed }: Pick<RegionQuery, 'samples' | 'changefeed'>,
+  range: TimeRange,
+): Map<RegionId, number> {
   const peaks = new Map<RegionId, number>();
   for (const column of samples) {
     const feed = column.feedIndex(changefeed);
@@ -83,20 +86,24 @@ export function notableRegions(
 export function regionTrackOf(history: RegionHistory, query: RegionQuery): RegionTrack {
   const { id, bornAt, splitFrom, end, ranges, leaders } = history;
   const { grid, until } = query;
-  const { startKey = '', endKey = '' } = ranges.valueAt(grid.to) ?? {};
+  const [first, last] = [ranges.valueAt(grid.from), ranges.valueAt(grid.to)];
   return {
     id: regionTrackId(id),
     region: id,
     from: bornAt,
     to: end?.at ?? until,
-    startWords: describeBoundary(startKey, 'start'),
-    endWords: describeBoundary(endKey, 'end'),
+    ...boundariesOf(last),
+    ...(first !== last && { before: boundariesOf(first) }),
     splitFrom,
     mergedInto: end?.mergedInto ?? null,
     leaders: leaders.periods(grid, end?.at ?? until),
     ...lagOf(history, query),
     events: eventsOf(history, query),
   };
+}
+
+function boundariesOf({ startKey = '', endKey = '' }: Partial<RegionRange> = {}) {
+  return { startWords: describeBoundary(startKey, 'start'), endWords: describeBoundary(endKey, 'end') };
 }
 
 function lagOf(

@@ -20,7 +20,7 @@ export type TimeAxisMarkStatement =
   | ViolationStatement;
 
 export const timeAxisMarkWords: TranslationsFor<TimeAxisMarkSentences> = {
-  'mark.healed': (fault) => `healed: ${fault}`,
+  'mark.healed': (fault) => `healed (was: ${fault})`,
   'mark.outage': (region, more) =>
     `no working leader in Region ${region}${more > 0 ? ` and ${more} more` : ''}`,
   'mark.drained': 'no writes in flight',

@@ -16,7 +16,7 @@ test('a heal is named by the latest earlier fault with its id', () => {
     heal,
     stall(4, 'f', 'store-4'),
   ];
-  expect(commandLabel(heal, all)).toMatch(/^healed: .*store.2/);
+  expect(commandLabel(heal, all)).toMatch(/^healed \(was: .*store.2/);
 });
 
 test('a heal without a fault keeps its own words', () => {

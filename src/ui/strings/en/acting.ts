@@ -121,7 +121,7 @@ export const offers = {
   hotRegion: (id: number) => `Make Region ${id} hot …`,
   hotAnyRegion: 'Make a Region hot …',
   undoing: (label: string, fault: string) => `${label}: ${fault}`,
-  healed: (fault: string) => `healed: ${fault}`,
+  healed: (fault: string) => `healed (was: ${fault})`,
   heal: (words: string) => `Heal: ${words}`,
   resignPd: 'Make the PD leader resign',
   resignOwner: 'Make the owner resign',

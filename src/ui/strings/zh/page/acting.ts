@@ -114,7 +114,7 @@ export const offers: Strings['offers'] = {
   hotRegion: (id) => `让 Region ${id} 成为热点 …`,
   hotAnyRegion: '制造热点 Region …',
   undoing: (label, fault) => `${label}：${fault}`,
-  healed: (fault) => `已解除：${fault}`,
+  healed: (fault) => `已解除（此前：${fault}）`,
   heal: (words) => `解除：${words}`,
   resignPd: '让 PD leader 退位',
   resignOwner: '让 owner 退位',
