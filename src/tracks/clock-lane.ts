@@ -5,7 +5,7 @@ import { signed } from './format.ts';
 import { LabelLane } from './label-lane.ts';
 import { FONTS } from './pen.ts';
 import type { Pen, Reading } from './pen.ts';
-import { linePath, px } from './shapes.ts';
+import { linePath } from './shapes.ts';
 import type { Color } from './shapes.ts';
 
 /** The height of the lane for a clock that drifts or jumps. */
@@ -39,9 +39,9 @@ export function drawClock(pen: Pen, server: ServerTrack, name: string, color: Co
   // Draw the wall clock only if it changes. A store whose hybrid clock jumps may have a steady one.
   if (points.some(({ us }) => us !== points[0]?.us)) {
     pen.path(PAINTS.grid, linePath(pen.left, yOf(0), pen.right, yOf(0)));
-    pen.path(
+    pen.line(
       { color, strokeWidth: 1.3 },
-      `M${points.map(({ x, us }) => `${px(x)} ${px(yOf(us))}`).join('L')}`,
+      points.flatMap(({ x, us }) => [x, yOf(us)]),
     );
   }
   const read = (at: SimTime): Reading | null => {
@@ -65,6 +65,6 @@ export function drawClock(pen: Pen, server: ServerTrack, name: string, color: Co
     if (!isDrawn) continue;
     pen.glyph(byUs > 0 ? 'up' : 'down', color, x, y);
     lane.take(x - 4, x + 4);
-    lane.place(pen, [text], x + 7, y, { color, font: FONTS.strong, isBacked: true }, x - 7);
+    lane.place(pen, [text, signed(byUs)], x + 7, y, { color, font: FONTS.strong, isBacked: true }, x - 7);
   }
 }

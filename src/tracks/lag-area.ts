@@ -7,7 +7,6 @@ import type { SimTime } from '../model/time.ts';
 import type { LagLines } from '../model/tracks.ts';
 import { PAINTS } from './colors.ts';
 import type { Pen } from './pen.ts';
-import { px } from './shapes.ts';
 
 /** Without an abnormal lag, the scale is this much higher than the lag, so that a healthy sawtooth stays low. */
 const CALM_HEADROOM = 2;
@@ -57,20 +56,29 @@ export function drawLagArea(
   { base, h, topUs }: { readonly base: number; readonly h: number; readonly topUs: number },
 ): void {
   const { range } = pen.sheet;
-  const outline = (line: readonly LagPoint[]) =>
-    line.map(({ at, us }) => `${px(pen.x(at))} ${px(base - Math.min(1, us / topUs) * h)}`).join('L');
-  const area = (line: readonly LagPoint[], points = outline(line)) =>
-    `M${px(pen.x(line[0]?.at ?? 0))} ${px(base)}L${points}V${px(base)}z`;
-  const shown = clipLines(lines, range).map((line) => ({ line, points: outline(line) }));
-  for (const { line, points } of shown) {
-    pen.path(PAINTS.lag, area(line, points));
+  const outline = (line: readonly LagPoint[]) => {
+    const points: number[] = [];
+    for (const { at, us } of line) points.push(pen.x(at), base - Math.min(1, us / topUs) * h);
+    return points;
+  };
+  const areaUnder = (points: readonly number[]) => [
+    points[0] ?? 0,
+    base,
+    ...points,
+    points.at(-2) ?? 0,
+    base,
+  ];
+  const shown = clipLines(lines, range).map(outline);
+  for (const points of shown) {
+    pen.line(PAINTS.lag, areaUnder(points));
     pen.explain({ ...PAINTS.lag, text: pen.labels.legend.lag });
   }
   for (const { from, to } of late.filter((period) => pen.shows(period)))
     for (const line of clipLines(lines, { from: Math.max(from, range.from), to: Math.min(to, range.to) })) {
-      pen.path({ color: 'panel' }, area(line));
-      pen.path(PAINTS.late, area(line));
+      const area = areaUnder(outline(line));
+      pen.line({ color: 'panel' }, area);
+      pen.line(PAINTS.late, area);
       pen.explain({ ...PAINTS.late, text: pen.labels.legend.late });
     }
-  for (const { points } of shown) pen.path(PAINTS.lagLine, `M${points}`);
+  for (const points of shown) pen.line(PAINTS.lagLine, points);
 }

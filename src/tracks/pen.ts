@@ -3,10 +3,9 @@ import { formatDuration, formatTimeToMs, formatTimeToUs, US_PER_S } from '../mod
 import type { SimTime } from '../model/time.ts';
 import type { TrackId, Tracks } from '../model/tracks.ts';
 import type { LagSampleRef, WriteId } from '../model/waterfall.ts';
-import { PAINTS } from './colors.ts';
 import { capitalized } from './format.ts';
 import type { TrackLabels, TrackWords } from './labels.ts';
-import { GLYPHS, px, rectPath } from './shapes.ts';
+import { GLYPHS, px } from './shapes.ts';
 import type { Box, Color, Glyph, Paint, Shape, TextShape, TrackFont } from './shapes.ts';
 
 export const FONTS = {
@@ -56,7 +55,7 @@ export interface LegendItem extends Paint {
 export interface TextStyle {
   readonly font?: TrackFont;
   readonly color?: Color;
-  /** If true, the text hides the grid lines and the actions' lines behind it. It never hides data. */
+  /** If true, the text hides the lines behind it. */
   readonly isBacked?: boolean;
 }
 
@@ -80,8 +79,10 @@ export class Pen {
   readonly labels: TrackLabels;
   readonly left: number;
   readonly right: number;
-  private readonly paths = new Map<string, { readonly paint: Paint; d: string }>();
-  private backing = '';
+  private readonly paths = new Map<string, OpenPath>();
+  /** The path that was last added to. Hundreds of dots in a row have the same paint. */
+  private last: { readonly paint: Paint; readonly path: OpenPath } | undefined;
+  private readonly backing = openPath({ color: 'panel' });
   private readonly texts: TextShape[] = [];
 
   constructor(readonly sheet: Sheet) {
@@ -91,14 +92,9 @@ export class Pen {
   }
 
   get shapes(): Shape[] {
-    const own = [...this.paths.values()];
-    const paths = [
-      ...own.filter(({ paint }) => paint === PAINTS.grid),
-      { paint: { color: 'panel' } as const, d: this.backing },
-      ...own.filter(({ paint }) => paint !== PAINTS.grid),
-    ];
     return [
-      ...paths.flatMap(({ paint, d }): Shape[] => (d === '' ? [] : [{ is: 'path', ...paint, d }])),
+      ...this.paths.values(),
+      ...(this.backing.boxes.length === 0 ? [] : [this.backing]),
       ...this.texts,
     ];
   }
@@ -124,14 +120,16 @@ export class Pen {
   }
 
   path(paint: Paint, data: string): void {
-    const key = `${paint.color} ${paint.opacity} ${paint.strokeWidth}`;
-    const known = this.paths.get(key);
-    if (known === undefined) this.paths.set(key, { paint, d: data });
-    else known.d += data;
+    this.pathOf(paint).d += data;
+  }
+
+  /** Draws a line through `points`, which are x and y in turn, or fills its outline if the paint has no stroke. */
+  line(paint: Paint, points: readonly number[]): void {
+    this.pathOf(paint).lines.push(points);
   }
 
   rect(paint: Paint, box: Box): void {
-    this.path(paint, rectPath(box));
+    this.pathOf(paint).boxes.push(box);
   }
 
   glyph(glyph: Glyph, color: Color, x: number, y: number): void {
@@ -155,7 +153,7 @@ export class Pen {
   ): number {
     if (text === '') return 0;
     const w = this.width(text, font);
-    if (isBacked === true) this.backing += rectPath({ x: x - 1, y: y - 6, w: w + 2, h: 12 });
+    if (isBacked === true) this.backing.boxes.push({ x: x - 1, y: y - 5.5, w: w + 2, h: 11 });
     this.texts.push({ is: 'text', text, x: px(x), y: px(y + 0.36 * font.px), w, color, ...font });
     return w;
   }
@@ -221,4 +219,20 @@ export class Pen {
     };
     this.spots.push({ ...box, x: box.x - margin, w: box.w + 2 * margin, at, read });
   }
+
+  private pathOf(paint: Paint): OpenPath {
+    if (this.last?.paint === paint) return this.last.path;
+    const key = `${paint.color} ${paint.opacity} ${paint.strokeWidth}`;
+    const path = this.paths.get(key) ?? openPath(paint);
+    this.paths.set(key, path);
+    this.last = { paint, path };
+    return path;
+  }
+}
+
+/** A shape that a pen is still adding to. */
+type OpenPath = ReturnType<typeof openPath>;
+
+function openPath(paint: Paint) {
+  return { is: 'path' as const, ...paint, boxes: [] as Box[], lines: [] as (readonly number[])[], d: '' };
 }

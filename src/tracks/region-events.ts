@@ -5,7 +5,7 @@ import { FORK_PX } from './forks.ts';
 import { LabelLane } from './label-lane.ts';
 import type { TrackLabels } from './labels.ts';
 import { lagOnLines, peakOf } from './lag-area.ts';
-import type { LegendItem, Pen, Reading } from './pen.ts';
+import type { LegendItem, Pen, Reading, TextStyle } from './pen.ts';
 import type { Glyph } from './shapes.ts';
 
 /** In a range up to this long, every event of a Region gets a label if there is room. In a longer one, only errors do. */

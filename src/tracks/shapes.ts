@@ -35,9 +35,16 @@ export interface Paint {
   readonly strokeWidth?: number;
 }
 
+/**
+ * All that is drawn with one paint. Boxes and lines are numerous, so they stay numbers: formatting them as path data, for the canvas to parse
+ * again, would be the largest cost of a zoom.
+ */
 export interface PathShape extends Paint {
   readonly is: 'path';
-  /** SVG path data. */
+  readonly boxes: readonly Box[];
+  /** Each line's points, as x and y in turn. A filled line is a polygon. */
+  readonly lines: readonly (readonly number[])[];
+  /** Any other outlines, as SVG path data. */
   readonly d: string;
 }
 

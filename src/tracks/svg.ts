@@ -1,6 +1,6 @@
 import { escapeControlChars, escapeHtml } from '../base/text.ts';
 import type { TracksLayout } from './layout.ts';
-import { LIGHT_TRACK_COLORS } from './shapes.ts';
+import { LIGHT_TRACK_COLORS, px, rectPath } from './shapes.ts';
 import type { Shape, TrackColors } from './shapes.ts';
 
 const FONT_FAMILY = "Inter, Helvetica, Arial, 'Liberation Sans', sans-serif";
@@ -33,10 +33,14 @@ function elementOf(shape: Shape, colors: TrackColors): string {
     const weight = shape.weight === 400 ? '' : ` font-weight="${shape.weight}"`;
     return `<text x="${shape.x}" y="${shape.y}" font-size="${shape.px}"${weight} fill="${color}">${escaped(shape.text)}</text>`;
   }
-  const { d, opacity, strokeWidth } = shape;
+  const { boxes, lines, opacity, strokeWidth } = shape;
+  // After a move, further pairs of numbers are lines.
+  const data = [...boxes.map(rectPath), ...lines.map((line) => `M${line.map(px).join(' ')}`), shape.d].join(
+    '',
+  );
   const paint =
     strokeWidth === undefined
       ? `fill="${color}"`
       : `fill="none" stroke="${color}" stroke-width="${strokeWidth}" stroke-linejoin="round"`;
-  return `<path d="${d}" ${paint}${opacity === undefined ? '' : ` opacity="${opacity}"`}/>`;
+  return `<path d="${data}" ${paint}${opacity === undefined ? '' : ` opacity="${opacity}"`}/>`;
 }

@@ -12,6 +12,7 @@ import { linePath } from './shapes.ts';
 import type { TrackLabels } from './labels.ts';
 
 const ID = 'writes';
+const QUICK = { color: 'ink3', opacity: 0.7 } as const;
 /** How many of the slowest writes may get a label. */
 const LABELED_MAX = 40;
 /** The labels of two slow writes are at least this far apart, so that one outage gets one label. */
@@ -48,7 +49,8 @@ function draw(pen: Pen, top: number, height: number): void {
     ...slow.map(latencyOf),
   ]);
   const [base, h] = [top + height - 7, height - 14];
-  const yOf = (us: number) => base - (ln(Math.max(1, us / low)) / ln(high / low)) * h;
+  const pxPerLn = h / ln(high / low);
+  const yOf = (us: number) => base - ln(Math.max(1, us / low)) * pxPerLn;
   const stride = Math.ceil((LINE_PX - 2) / (base - yOf(10 * low)));
   for (const us of ticks.filter((_, i) => (ticks.length - 1 - i) % stride === 0)) {
     pen.path(PAINTS.grid, linePath(pen.left, yOf(us), pen.right, yOf(us)));
@@ -58,8 +60,9 @@ function draw(pen: Pen, top: number, height: number): void {
   // A few writes get larger dots, which would merge if there were many.
   const dotPx = quick.length * 12 < pen.sheet.plot.w ? 3.5 : 2;
   for (const { at, leastUs, mostUs } of quick) {
-    const [x, y] = [pen.x(at) - dotPx / 2, yOf(mostUs) - dotPx / 2];
-    pen.rect({ color: 'ink3', opacity: 0.7 }, { x, y, w: dotPx, h: yOf(leastUs) - yOf(mostUs) + dotPx });
+    const y = yOf(mostUs);
+    const spreadPx = leastUs === mostUs ? 0 : yOf(leastUs) - y;
+    pen.rect(QUICK, { x: pen.x(at) - dotPx / 2, y: y - dotPx / 2, w: dotPx, h: spreadPx + dotPx });
   }
   const read = (at: number): Reading | null => {
     const distance = (each: (typeof quick)[number]) => Math.abs(pen.x(each.at) - pen.x(at));

@@ -4,9 +4,6 @@ import { cssFont } from '../base/text-width.ts';
 
 type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 
-/** Scrolling paints the same shapes again, so their path data is parsed only once. */
-const paths = new WeakMap<PathShape, Path2D>();
-
 /** Paints the Timeline into a box of `height`. The tracks scroll by `scrollTop` between the axis at the top and the legend at the bottom. */
 export function paintTracks(
   ctx: Context,
@@ -32,24 +29,38 @@ export function paintTracks(
 }
 
 function paintShapes(ctx: Context, shapes: readonly Shape[], colors: TrackColors): void {
-  let font = '';
-  for (const shape of shapes) {
-    ctx.globalAlpha = shape.is === 'path' ? (shape.opacity ?? 1) : 1;
-    ctx.fillStyle = colors[shape.color];
-    if (shape.is === 'text') {
-      // Setting a font is slow, even if it is the same.
-      if (font !== cssFont(shape)) ctx.font = cssFont(shape);
-      font = cssFont(shape);
-      ctx.fillText(shape.text, shape.x, shape.y);
-      continue;
+  for (const shape of shapes) if (shape.is === 'path') paintPath(ctx, shape, colors[shape.color]);
+  ctx.globalAlpha = 1;
+  // Setting a font is slow, so each is set once.
+  const texts = shapes.filter((shape) => shape.is === 'text');
+  for (const [font, group] of Map.groupBy(texts, cssFont)) {
+    ctx.font = font;
+    for (const { text, x, y, color } of group) {
+      ctx.fillStyle = colors[color];
+      ctx.fillText(text, x, y);
     }
-    const path = paths.get(shape) ?? new Path2D(shape.d);
-    paths.set(shape, path);
-    if (shape.strokeWidth === undefined) ctx.fill(path);
-    else {
-      ctx.strokeStyle = colors[shape.color];
-      ctx.lineWidth = shape.strokeWidth;
-      ctx.stroke(path);
-    }
+  }
+}
+
+function paintPath(
+  ctx: Context,
+  { boxes, lines, d: data, opacity = 1, strokeWidth }: PathShape,
+  color: string,
+): void {
+  // One path, as in the SVG, so that translucent parts do not darken where they overlap.
+  const path = new Path2D(data);
+  for (const { x, y, w, h } of boxes) path.rect(x, y, w, h);
+  for (const line of lines) {
+    path.moveTo(line[0] ?? 0, line[1] ?? 0);
+    for (let i = 2; i < line.length; i += 2) path.lineTo(line[i] ?? 0, line[i + 1] ?? 0);
+  }
+  ctx.globalAlpha = opacity;
+  if (strokeWidth === undefined) {
+    ctx.fillStyle = color;
+    ctx.fill(path);
+  } else {
+    ctx.strokeStyle = color;
+    ctx.lineWidth = strokeWidth;
+    ctx.stroke(path);
   }
 }
