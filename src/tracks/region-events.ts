@@ -102,13 +102,10 @@ export function drawEvents(pen: Pen, region: RegionTrack, top: number, base: num
     if (pen.shows(period)) lane.take(pen.x(period.from), pen.x(period.to));
   for (const { at, x, looks } of drawn.filter((each) => spanUs <= ALL_LABELS_US || each.looks.rank === 0)) {
     const texts = spanUs <= ALL_LABELS_US ? [`${looks.label} · ${pen.time(at)}`, looks.label] : [looks.label];
-    lane.place(
-      pen,
-      texts,
-      x + 6,
-      y - 0.5,
-      { color: looks.rank === 0 ? 'bad' : 'ink2', isBacked: true },
-      x - 6,
-    );
+    // A label on an abnormal lag lets it show through, and needs the strongest color to be legible there.
+    const style: TextStyle = late.some(({ from, to }) => from <= at && at <= to)
+      ? { color: 'ink' }
+      : { color: looks.rank === 0 ? 'bad' : 'ink2', isBacked: true };
+    lane.place(pen, texts, x + 6, y - 1, style, x - 6);
   }
 }

@@ -17,7 +17,7 @@ export function tracksOfSelection(ref: EntityRef | null): TrackId[] {
 }
 
 /** Returns what a track stands for on the page; null if it is nothing that can be selected. */
-export function refOfTrack(id: TrackId): EntityRef | null {
+export function selectionOfTrack(id: TrackId): EntityRef | null {
   return id.includes(':') ? id : null;
 }
 
@@ -26,6 +26,6 @@ export function goToReading(controller: Controller, reading: Reading | null, at:
   controller.pauseAt(at);
   if (reading === null) return;
   const { lag, write, track } = reading;
-  const ref = (lag && refTo.lag(lag)) ?? (write && refTo.write(write)) ?? refOfTrack(track);
+  const ref = (lag && refTo.lag(lag)) ?? (write && refTo.write(write)) ?? selectionOfTrack(track);
   if (ref !== null) controller.select(ref);
 }

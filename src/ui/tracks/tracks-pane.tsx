@@ -9,7 +9,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { TracksDrawing } from './drawing.tsx';
 import { movedByKey, pointedAt } from './pointing.ts';
 import type { Pointed } from './pointing.ts';
-import { goToReading, refOfTrack } from './selection.ts';
+import { goToReading, selectionOfTrack } from './selection.ts';
 import { useGestures } from './use-gestures.ts';
 import type { TracksRange } from './use-tracks-range.ts';
 import { tracksStrings } from './words.ts';
@@ -99,7 +99,7 @@ export function TracksPane({ size, layout, view }: Props) {
           onBlur={() => setPointed(null)}
         />
         {layout?.rows.map(({ id, name, y, h }) => {
-          const ref = refOfTrack(id);
+          const ref = selectionOfTrack(id);
           return (
             ref !== null && (
               <button
