@@ -10,6 +10,9 @@ const POLE_SPACING_PX = 3;
 const GAP_PX = 4;
 /** With less room than this, a label is not even formatted, which matters in a run with thousands of actions. */
 const LABEL_MIN_PX = 40;
+/** A label that began closer than this to another action's pole would seem to belong to it. */
+const FOREIGN_POLE_PX = 40;
+/** A flag names up to this many actions, and only counts more. */
 const LISTED_MAX = 3;
 
 const MARK_COLORS: Readonly<Partial<Record<TimeAxisMark['kind'], Color>>> = {
@@ -52,7 +55,7 @@ export function placeFlags(pen: Pen, leftEdge: number): Flag[] {
       room: x <= (limits[lane] ?? 0) ? x - end - 2 * GAP_PX : 0,
     });
     // On the left, a label must end before the previous pole, unless it takes the top lane, which that pole then cannot use.
-    const beside = toLeft(0, poles[i - 1]?.x ?? leftEdge);
+    const beside = toLeft(0, i === 0 ? leftEdge : (poles[i - 1]?.x ?? 0) + FOREIGN_POLE_PX);
     const places = [...toRight.toSpliced(i === 0 ? 1 : LANES_MAX, 0, beside), toLeft(top, pen.left)];
     const widest = toRight.toSorted((a, b) => b.room - a.room)[0] ?? beside;
     const texts = places.some(({ room }) => room >= LABEL_MIN_PX) ? textsOf(pen, main, marks) : [];
