@@ -514,7 +514,8 @@ export class EngineCore implements Omit<
   }
 
   findCaptions(): CaptionFinder {
-    return new CaptionFinder((at) => this.copyAt(at));
+    // Playback waits for this copy, and cloning a large run is several times faster than restoring and replaying it.
+    return new CaptionFinder((at) => (at === this.at ? this.run.clone() : this.copyAt(at)));
   }
 
   freezesAt(region: RegionId): SimTime | null {
