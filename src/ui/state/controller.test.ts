@@ -90,6 +90,28 @@ describe('Controller', () => {
     expect(engine.calls.length).toBeGreaterThan(10);
   });
 
+  it('draws on while an answer is late, but only a little ahead, and not after a pause', async () => {
+    const { controller, host, store, engine } = await loadedTestPage();
+    controller.play(1);
+    await host.frame(20);
+    const { promise: lateness, resolve: answer } = Promise.withResolvers<void>();
+    const advance = engine.advance.bind(engine);
+    engine.advance = (until) => lateness.then(() => advance(until));
+    const drawn = [];
+    for (let i = 0; i < 5; i++) {
+      await host.frame(20);
+      drawn.push(store.getState().drawnAt);
+    }
+    expect(drawn).toEqual([null, 40_000, 60_000, 70_000, 70_000]);
+    expect(store.getState().cursor).toBe(20_000);
+    answer();
+    await flushPromises();
+    await host.frame(20);
+    expect(store.getState().cursor).toBe(140_000);
+    controller.pause();
+    expect(store.getState().drawnAt).toBeNull();
+  });
+
   it('requests no frame while paused', async () => {
     const { controller, host } = await loadedTestPage();
     expect(host.requests).toBe(0);

@@ -42,6 +42,7 @@ export class FramePublisher {
     this.store.setState(({ untilUs, differsFrom: known }) => ({
       frame,
       cursor: Math.min(cursor, untilUs),
+      ...(target === null && { drawnAt: null }),
       newest,
       keyframeAt,
       marks,

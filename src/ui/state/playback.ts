@@ -22,8 +22,14 @@ const BUDGET_RECORDING_MS = 60_000;
  * it comes back.
  */
 const LONGEST_FRAME_MS = 100;
+/** The most simulated time by which the canvas draws ahead of the engine. Any more would visibly age the watermarks. */
+const DRAWN_AHEAD_MAX_US = 50_000;
 
-export const PAUSED = { playing: false, achievedRate: null } as const satisfies Partial<UiState>;
+export const PAUSED = {
+  playing: false,
+  achievedRate: null,
+  drawnAt: null,
+} as const satisfies Partial<UiState>;
 
 export function isPlayheadAtEnd({ frame, cursor, untilUs, newest }: UiState): boolean {
   return frame !== null && (cursor >= untilUs || (frame.run !== 'running' && cursor >= newest));
@@ -49,8 +55,12 @@ export class Playback {
 
   private frameRequest: number | null = null;
   private lastTick = 0;
-  /** True if the last advance spent its time budget before it reached its target. */
-  private isBehind = false;
+  /** The share of the way to its target that the last advance covered within its time budget. Below 1, the engine cannot keep up. */
+  private share = 1;
+  /** Where the advance in flight is expected to arrive. */
+  private expectedAt: SimTime = 0;
+  /** Where the playhead would have gone in the previous animation frame if the engine answered at once. */
+  private dueAt: SimTime = 0;
 
   constructor(private readonly services: Parts) {
     services.store.subscribe((state) => (isPlaybackAdvancing(state) ? this.start() : this.stop()));
@@ -60,6 +70,7 @@ export class Playback {
   /** Restarts the playback clock, so that time spent paused or on a request is not made up for. */
   restartClock(): void {
     this.lastTick = this.services.host.now();
+    this.dueAt = 0;
     this.services.publisher.forgetRate();
   }
 
@@ -78,9 +89,8 @@ export class Playback {
     const { store, host, turns } = this.services;
     this.frameRequest = host.requestFrame(this.onFrame);
     const { frame, cursor, rate, pace, untilUs } = store.getState();
-    // While the engine is busy, elapsed time accumulates, and the next advance catches up.
-    if (frame === null || turns.length > 0 || this.isAdvancing) return;
-    if (isPlayheadAtEnd(store.getState())) {
+    if (frame === null || turns.length > 0) return;
+    if (!this.isAdvancing && isPlayheadAtEnd(store.getState())) {
       store.setState(PAUSED);
       return;
     }
@@ -88,8 +98,15 @@ export class Playback {
     const isRecording = host.isHeld?.() === true;
     if (isRecording && now === this.lastTick) return;
     const elapsedMs = Math.min(isRecording ? Infinity : LONGEST_FRAME_MS, now - this.lastTick);
+    const after = (from: SimTime, ms: number) =>
+      Math.min(untilUs, advancePlayhead(pace, from, ms * 1_000, rate));
+    if (!isRecording) this.drawAhead();
+    this.dueAt = after(this.isAdvancing ? this.expectedAt : cursor, this.share * elapsedMs);
+    // While the engine is busy, elapsed time accumulates, and the next advance catches up.
+    if (this.isAdvancing) return;
     this.lastTick = now;
-    const targetAt = Math.min(untilUs, advancePlayhead(pace, cursor, elapsedMs * 1_000, rate));
+    this.expectedAt = this.dueAt;
+    const targetAt = after(cursor, elapsedMs);
     if (targetAt < frame.validUntil && targetAt < untilUs) {
       // Paint the playhead's previous position first. Otherwise two moves would share one paint, and the next animation frame would have
       // none.
@@ -100,6 +117,19 @@ export class Playback {
       void this.advanceTo(targetAt, isRecording);
     }
   };
+
+  /**
+   * Keeps the canvas moving while the engine's answer is late, by drawing the last frame at the time that is due. A large cluster's frame
+   * takes longer than an animation frame to build. If playback may stop at a condition, that time may never come.
+   */
+  private drawAhead(): void {
+    const { store } = this.services;
+    const { cursor, drawnAt } = store.getState();
+    const at = Math.min(this.dueAt, cursor + DRAWN_AHEAD_MAX_US);
+    if (this.watch !== null || at <= Math.max(cursor + 1, drawnAt ?? 0)) return;
+    store.setState({ drawnAt: at });
+    flushPaints();
+  }
 
   /** Lets React and the panes' queries follow the playhead, each at its own throttled rate. */
   private follow(): void {
@@ -112,14 +142,16 @@ export class Playback {
   private async advanceTo(target: SimTime, isRecording: boolean): Promise<void> {
     const { engine, store, turns, publisher, crashed } = this.services;
     this.isAdvancing = true;
+    const from = store.getState().cursor;
     try {
       const { watch } = this;
-      const usualBudgetMs = this.isBehind ? BUDGET_BEHIND_MS : BUDGET_MS;
+      const usualBudgetMs = this.share < 1 ? BUDGET_BEHIND_MS : BUDGET_MS;
       const budgetMs = isRecording ? BUDGET_RECORDING_MS : usualBudgetMs;
       const advanceReply: AdvanceReply & { readonly met?: string | null } = await (watch === null
         ? engine.advance(Math.floor(target), budgetMs)
         : engine.runUntil(watch.condition, budgetMs, Math.floor(target)));
-      this.isBehind = advanceReply.frame.at < Math.floor(target);
+      const { at } = advanceReply.frame;
+      this.share = at < Math.floor(target) ? Math.max(0, at - from) / (target - from) : 1;
       // Drop the answer if a pause or another request came meanwhile.
       if (this.frameRequest === null || turns.length > 0) return;
       const metCondition = advanceReply.met ?? null;

@@ -88,6 +88,8 @@ export interface RunState extends DisplayChoices {
   readonly rate: number;
   /** The playback speed that the engine really achieves; null while paused, and until it is measured. */
   readonly achievedRate: number | null;
+  /** The time that the canvas draws during playback, if the engine's answers are late and it is ahead of `cursor`. */
+  readonly drawnAt: SimTime | null;
   readonly selection: EntityRef | null;
   /** The entity by which the Log and Messages tools filter: the last selection that is neither a message nor a transaction. */
   readonly focus: EntityRef | null;
@@ -186,6 +188,7 @@ export const NO_RUN: RunState = {
   isScrubbing: false,
   rate: 0.2,
   achievedRate: null,
+  drawnAt: null,
   selection: null,
   focus: null,
   inspection: null,

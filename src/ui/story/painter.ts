@@ -98,8 +98,9 @@ export class StagePainter {
     wallMs: number,
     { reads, txns }: LazyPaintModules = { reads: null, txns: null },
   ): void {
-    const { frame, cursor: now, playing, reducedMotion } = state;
+    const { frame, cursor, drawnAt, playing, reducedMotion } = state;
     if (frame === null) return;
+    const now = playing ? Math.max(cursor, drawnAt ?? 0) : cursor;
     // Animate value changes only during playback: a paused frame must be exact.
     const elapsedMs = playing && this.lastMs !== null ? wallMs - this.lastMs : null;
     const ease = this.easing.after(reducedMotion ? null : elapsedMs);
