@@ -62,7 +62,8 @@ export function regionGroup(tracks: Tracks, range: TimeRange, labels: TrackLabel
 /** Formats a Region's keys. A boundary that moved within the range is written as `m→o`. */
 function keysOf({ startWords, endWords, before = { startWords, endWords } }: RegionTrack): string {
   const boundary = (first: string, last: string) => (first === last ? last : `${first}→${last}`);
-  return `[${boundary(before.startWords, startWords)}, ${boundary(before.endWords, endWords)})`;
+  const opening = startWords === '−∞' && before.startWords === startWords ? '(' : '[';
+  return `${opening}${boundary(before.startWords, startWords)}, ${boundary(before.endWords, endWords)})`;
 }
 
 function drawLanes(pen: Pen, { leaders }: RegionTrack, top: number, base: number): void {
