@@ -3,13 +3,14 @@ export type SimTime = number;
 
 export const US_PER_MS = 1_000;
 export const US_PER_S = 1_000_000;
+export const US_PER_MIN = 60 * US_PER_S;
 
 const DURATION_UNITS: readonly (readonly [RegExp, number])[] = [
   // Accepts both the micro sign and the Greek letter mu, which look alike.
   [/^[u\u00b5\u03bc]s$/, 1],
   [/^ms$/, US_PER_MS],
   [/^(s|secs?|seconds?)$/, US_PER_S],
-  [/^(m|mins?|minutes?)$/, 60 * US_PER_S],
+  [/^(m|mins?|minutes?)$/, US_PER_MIN],
   [/^(h|hours?)$/, 3_600 * US_PER_S],
 ];
 /** Matches one number and unit of a duration. A comma before three digits could be a thousands separator, so it is not accepted. */

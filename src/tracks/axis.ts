@@ -1,5 +1,5 @@
 import { timeTicks } from '../model/ticks.ts';
-import { US_PER_S } from '../model/time.ts';
+import { US_PER_MIN, US_PER_S } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
 import { PAINTS } from './colors.ts';
 import { placeFlags, textOfMark } from './flags.ts';
@@ -11,7 +11,6 @@ import type { Color } from './shapes.ts';
 
 /** The height of the time axis, which is the top of the drawing. The labels of the actions hang below it. */
 export const AXIS_PX = 19;
-const US_PER_MIN = 60 * US_PER_S;
 /** From this time after an origin on, a tick is labeled in minutes and seconds, as in an incident report's text. */
 export const MINUTES_FROM_US = 10 * US_PER_MIN;
 const TICK_SPACING_PX = 84;

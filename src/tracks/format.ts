@@ -1,10 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 
-/** Capitalizes a line, unless it begins with an ID such as `cf-1`. */
-export function capitalized(text: string): string {
-  return /^[a-z]+[-_.]\w/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
-}
-
 /** Formats a duration with two or three digits, for a label: `800 µs`, `2.5 ms`, `240 ms`, `3.4 s`, `12 min`. */
 export function briefly(us: number): string {
   const units = [

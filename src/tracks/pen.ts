@@ -3,7 +3,7 @@ import { formatDuration, formatTimeToMs, formatTimeToUs, US_PER_S } from '../mod
 import type { SimTime } from '../model/time.ts';
 import type { TrackId, Tracks } from '../model/tracks.ts';
 import type { LagSampleRef, WriteId } from '../model/waterfall.ts';
-import { capitalized } from './format.ts';
+import { capitalized } from '../model/words/capitalized.ts';
 import type { TrackLabels, TrackWords } from './labels.ts';
 import { GLYPHS, px } from './shapes.ts';
 import type { Box, Color, Glyph, Paint, Shape, TextShape, TrackFont } from './shapes.ts';

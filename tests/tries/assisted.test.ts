@@ -74,7 +74,9 @@ test('the command line’s threads start from the same incident as its own, and 
         expect(task).toMatchObject({ request: { scenario, toggled: [] }, memoryBytes: plan.memoryBytes });
         return structuredClone(doTask(task));
       },
-      close: () => void counts.open--,
+      close: () => {
+        counts.open--;
+      },
     };
   };
   const threaded = await triesComparison(plan, playOnThreads(start, 3, plan.memoryBytes));

@@ -2,13 +2,14 @@ import { must } from '../../base/assert.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { TryResult } from '../../model/tries.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import { cellsOfTry, columnsOfTries, describeTries, describeUnlisted } from '../../model/words/tries.ts';
 import { mainCommandsOf } from '../actions/main-commands.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { incidentCommandsOf } from '../document/incident.ts';
 import type { Block } from './blocks.ts';
 import { runbookBlocksOf } from './mitigation.ts';
-import { capitalized, type Phrases } from './phrases.ts';
+import type { Phrases } from './phrases.ts';
 import type { Alternatives } from './source.ts';
 
 /** Returns the mitigations that were only simulated: their ranking, the others by name, and the runbook of the best one. */

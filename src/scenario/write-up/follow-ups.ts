@@ -1,6 +1,7 @@
 import type { FollowUp, Postmortem } from '../../model/postmortem.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import { describePrice } from '../../model/words/tries.ts';
-import { capitalized, type Phrases } from './phrases.ts';
+import type { Phrases } from './phrases.ts';
 
 /** Returns one instruction for each thing that is still in force at the end of the run. */
 export function followUpTextsOf({ followUps }: Postmortem, say: Phrases): string[] {

@@ -1,8 +1,9 @@
 import type { Incident, Response } from '../../model/postmortem.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import { runbookOf, runbookText } from '../actions/runbook.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import type { Block } from './blocks.ts';
-import { capitalized, type Phrases } from './phrases.ts';
+import type { Phrases } from './phrases.ts';
 
 const RESPONSES_MAX = 12;
 

@@ -1,7 +1,8 @@
 import { withDisplayNames, withZonesNamed } from '../../model/log.ts';
 import type { Incident, KeyScope, RootCause, Step } from '../../model/postmortem.ts';
-import { formatDuration, US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
+import { formatDuration, US_PER_MIN, US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
 import { formatRoundedMs } from '../../model/words/amounts.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import type { Statement } from '../../model/words/index.ts';
 import type { WriteUpWords } from '../../model/words/write-up.ts';
@@ -9,13 +10,6 @@ import { MINUTES_FROM_US } from '../../tracks/axis.ts';
 import { cdcSystemOf } from '../actions/missing-command.ts';
 import { strong, type Block, type Text } from './blocks.ts';
 import type { WriteUpSource } from './source.ts';
-
-const US_PER_MIN = 60 * US_PER_S;
-
-/** Starts a sentence with a capital, unless its first word is an ID, as in `cf-1 was paused` or `mv: …`. */
-export function capitalized(text: string): string {
-  return /^[a-z]+[-_:：\d]/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
-}
 
 function stoppedBy({ says }: Step): string | null {
   return says[0] === 'do.kill' || says[0] === 'do.pause' ? says[1] : null;

@@ -1,7 +1,8 @@
 import { must } from '../../base/assert.ts';
 import type { Failover, Incident, Postmortem, RootCause } from '../../model/postmortem.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import { strong, type Block } from './blocks.ts';
-import { capitalized, type Phrases } from './phrases.ts';
+import type { Phrases } from './phrases.ts';
 
 export function rootCauseBlocksOf({ data, followUps }: Postmortem, say: Phrases): Block[] {
   const words = say.words.cause;

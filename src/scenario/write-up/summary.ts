@@ -1,9 +1,10 @@
 import { must } from '../../base/assert.ts';
 import type { FollowUp, Incident, Postmortem } from '../../model/postmortem.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import type { Block, Text } from './blocks.ts';
 import { briefImpactOf, dataLossOf } from './impact.ts';
 import { resolutionOf } from './mitigation.ts';
-import { capitalized, type Phrases } from './phrases.ts';
+import type { Phrases } from './phrases.ts';
 import { briefCausesOf } from './root-cause.ts';
 
 /** The most follow-ups that the summary repeats. */

@@ -1,7 +1,8 @@
 import type { Postmortem, TimelineEntry } from '../../model/postmortem.ts';
 import type { TraceEvent } from '../../model/trace.ts';
+import { capitalized } from '../../model/words/capitalized.ts';
 import { code, strong, type Block, type Text } from './blocks.ts';
-import { capitalized, type Phrases } from './phrases.ts';
+import type { Phrases } from './phrases.ts';
 import { pictureBlocksOf } from './picture.ts';
 
 export function timelineBlocksOf({ timeline, omittedEntries }: Postmortem, say: Phrases): Block[] {

@@ -31,7 +31,7 @@ export function refsDrawnForEntity(ref: EntityRef, frame: Pick<Frame, 'targets'>
   if (ref.startsWith('link:')) return ref.slice('link:'.length).split('/').map(refTo.zone);
   const targets = frame?.targets.filter(({ changefeed }) => refTo.changefeed(changefeed) === ref) ?? [];
   return [
-    ref.replace(/^capture:/, 'process:').replace(/^process:store-/, 'store:'),
+    ref.replace(/^capture:/, 'process:').replace(/^process:(?:r-)?store-/, 'store:'),
     ...targets.map(({ process }) => refTo.process(process)),
   ];
 }
@@ -119,9 +119,10 @@ export function refOfTrack(track: TrackId): EntityRef {
   return track.includes(':') ? track.replace(/^capture:/, 'process:') : `track:${track}`;
 }
 
+/** Returns the track of the Timeline that stands for a reference. A process of either cluster has the track of its store or capture. */
 export function trackOfRef(ref: EntityRef): TrackId {
   return ref
-    .replace(/^process:capture-/, 'capture:capture-')
+    .replace(/^process:(?=(?:r-)?capture-)/, 'capture:')
     .replace(/^process:store-/, 'store:')
     .replace(/^track:/, '');
 }

@@ -1,7 +1,7 @@
 import { RANGE_MIN_US } from '../../model/range.ts';
 import type { TimeRange } from '../../model/range.ts';
 import { roundUpToNiceNumber } from '../../model/ticks.ts';
-import { US_PER_S } from '../../model/time.ts';
+import { US_PER_MIN, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import { defaultWindowUs } from './chart-window.ts';
@@ -11,7 +11,6 @@ import { showTool } from './tools.ts';
 
 /** The Timeline's axis is at least this long, so that a run that has just begun is not stretched over the whole width. */
 const WHOLE_RUN_MIN_US = 2 * US_PER_S;
-const US_PER_MIN = 60 * US_PER_S;
 /** The share of an action's period that the Timeline also shows before it, and after it. */
 const ACTION_MARGIN = 0.2;
 

@@ -1,3 +1,4 @@
+import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { CanvasContext } from '../base/canvas.ts';
 import { clamp, contains, inflateRect } from '../base/geometry.ts';
@@ -61,6 +62,11 @@ export function chartHitRadiusPx({ isStacked }: StageRenderState['layout']): num
   return isStacked ? 12 : 6;
 }
 
+/** Returns the simulated time to draw. During playback it may be ahead of the engine's last answer. */
+function paintedTimeOf({ playing, cursor, drawnAt }: UiState): SimTime {
+  return playing ? Math.max(cursor, drawnAt ?? 0) : cursor;
+}
+
 /** Paints everything that moves in the cluster diagram and its chart. Between paints it keeps only what animation and hit testing need. */
 export class StagePainter {
   /** The time window that the chart showed in the last paint. */
@@ -98,9 +104,9 @@ export class StagePainter {
     wallMs: number,
     { reads, txns }: LazyPaintModules = { reads: null, txns: null },
   ): void {
-    const { frame, cursor, drawnAt, playing, reducedMotion } = state;
+    const { frame, playing, reducedMotion } = state;
     if (frame === null) return;
-    const now = playing ? Math.max(cursor, drawnAt ?? 0) : cursor;
+    const now = paintedTimeOf(state);
     // Animate value changes only during playback: a paused frame must be exact.
     const elapsedMs = playing && this.lastMs !== null ? wallMs - this.lastMs : null;
     const ease = this.easing.after(reducedMotion ? null : elapsedMs);

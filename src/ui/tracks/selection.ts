@@ -2,7 +2,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TrackId } from '../../model/tracks.ts';
 import type { Reading } from '../../tracks/pen.ts';
-import { lagSampleOfRef, refTo, regionOfRef, storeOfRef, writeOfRef } from '../base/refs.ts';
+import { lagSampleOfRef, refTo, regionOfRef, storeOfRef, trackOfRef, writeOfRef } from '../base/refs.ts';
 import type { Controller } from '../state/controller.ts';
 
 /** Returns the tracks that stand for a selection. A replica has two: its Region's and its store's. */
@@ -11,9 +11,7 @@ export function tracksOfSelection(ref: EntityRef | null): TrackId[] {
   if (writeOfRef(ref) !== null) return ['writes'];
   const [region, store] = [regionOfRef(ref), storeOfRef(ref)];
   if (region !== null) return [refTo.region(region), ...(store === null ? [] : [refTo.store(store)])];
-  return [
-    ref.replace(/^process:(?:r-)?store-/, 'store:').replace(/^process:(?=(?:r-)?capture-)/, 'capture:'),
-  ];
+  return [trackOfRef(ref)];
 }
 
 /** Returns what a track stands for on the page; null if it is nothing that can be selected. */
