@@ -29,6 +29,7 @@ import type { RecordedRun } from './ranges.ts';
 import {
   countWrites,
   longestRequestUs,
+  percentileOf,
   read,
   recordsOf,
   recountWorstLagUs,
@@ -249,9 +250,13 @@ async function expectTrueComparison({ scenario, busy }: RunKind, set: string) {
   }
   const [x, y] = sides as [(typeof sides)[number], (typeof sides)[number]];
   for (const effect of effects) {
-    const { figure, subject, isUsual, isAfterStart } = effect;
+    const { figure, subject, isUsual, isMedian, isAfterStart } = effect;
     const matches = (of: (side: typeof x) => unknown) => expect(effect).toMatchObject({ a: of(x), b: of(y) });
-    if (figure === 'latency') matches((side) => about(isUsual ? side.usualUs : side.meanUs, side.slackUs));
+    if (figure === 'latency')
+      matches(({ latencies, usualUs, meanUs, slackUs }) => {
+        const averageUs = isUsual ? usualUs : meanUs;
+        return about(isMedian ? percentileOf(latencies, 50) : averageUs, slackUs);
+      });
     if (figure === 'failedWrites' && !x.hasDisaster) matches(({ failed }) => failed);
     if (figure === 'lag' && subject === 'cf-1' && !isAfterStart)
       matches(({ lagUs }) => about(lagUs, LAG_SLACK_US));
