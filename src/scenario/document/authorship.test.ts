@@ -30,3 +30,8 @@ test('a scenario tells the commands that were added to it, and those that its ca
   const original = { ...aStoreDiesStory, commands: [kill(1), kill(2)], script: [kill(1)] };
   expect(authorshipAgainst(original, BEFORE.document.commands)).toEqual({ clicks: [1, 2], captioned: [1] });
 });
+
+test('a command that repeats one of the script is the user’s', () => {
+  const original = { ...aStoreDiesStory, commands: [kill(1)] };
+  expect(authorshipAgainst(original, [kill(1), kill(1)])).toEqual({ clicks: [1], captioned: [] });
+});

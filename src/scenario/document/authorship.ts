@@ -1,4 +1,4 @@
-import { absentCommandPredicate, sameCommand, userAddedPredicate } from './commands.ts';
+import { sameCommand } from './commands.ts';
 import type { OriginalScenario } from './commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
@@ -36,13 +36,14 @@ export function authorshipFrom(authors: readonly Author[]): Authorship {
   };
 }
 
-/** Infers which of `commands` the user added, by comparing them with the original scenario. */
+/** Infers which of `commands` the user added, by comparing them with the original scenario. A second copy of a scripted one is the user's. */
 export function authorshipAgainst(original: OriginalScenario, commands: Commands): Authorship {
-  const [isAdded, isUncaptioned] = [userAddedPredicate(original), absentCommandPredicate(original.commands)];
+  const inScript = formerIndexes(original.script ?? original.commands, commands);
+  const inCaptioned = formerIndexes(original.commands, commands);
   return authorshipFrom(
-    commands.map((command) => {
-      if (!isAdded(command)) return 'script';
-      return isUncaptioned(command) ? 'click' : 'captioned';
+    commands.map((_, i) => {
+      if (inScript[i] !== -1) return 'script';
+      return inCaptioned[i] === -1 ? 'click' : 'captioned';
     }),
   );
 }
