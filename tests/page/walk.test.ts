@@ -85,13 +85,14 @@ function expectLossesReported(
   why: string,
 ) {
   if (takes === 'anything') return;
+  const script = (libraryDoc(before.id)?.commands ?? []).map((each) => ({ ...each, at: 0 }));
   const gone = [
     ...before.commands.filter((each) => each.do !== 'continueRun').filter(lacks(after.commands)),
     ...before.beats.filter(({ id }) => !after.beats.some((each) => each.id === id)),
   ]
     .filter(lacks(takes))
-    // A click may end a built-in scenario's script without a notice.
-    .filter(lacks(libraryDoc(before.id)?.commands ?? []));
+    // A click may end a built-in scenario's script without a notice. Other timeouts have moved that script's commands in time.
+    .filter((each) => lacks(script)({ ...each, at: 0 }));
   if (gone.length > 0) expect(state.toasts.at(-1)?.text ?? '', why).toMatch(/^That also /);
 }
 

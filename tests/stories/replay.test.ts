@@ -152,7 +152,10 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
   engine.advance(must(narrateRun(engine, story, Infinity).experiment?.closedAt, 'a close'));
 
   const { plain, opening, experiment } = narrateRun(engine, story);
-  expect(opening).toMatch(/^You (split|merged|transferred|killed|isolated|reconnected) /);
+  // A merge needs every replica, so it cannot finish in a scenario that leaves one of their stores down.
+  const isMergeBlocked = /^You asked PD to merge .* but store \d+ is down\.$/.test(plain);
+  if (!isMergeBlocked)
+    expect(opening).toMatch(/^You (split|merged|transferred|killed|isolated|reconnected) /);
   expect(plain).not.toMatch(/too soon|did not settle|no writes at the time|keep the run/i);
   expect(experiment?.pair.without.writes).toBeGreaterThan(0);
   expect([engine.state, engine.violations]).toEqual(['running', []]);
