@@ -69,6 +69,7 @@ const LEFT_OUT: Readonly<Record<string, string>> = {
   '.cluster.regions': 'describes an imported cluster',
   '.cluster.firstNewIds': 'describes an imported cluster',
   '.cluster.stores.realId': 'describes an imported cluster',
+  '.cluster.stores.isIdAssumed': 'describes an imported cluster',
   '.cluster.stores.down': 'describes an imported cluster',
   ...Object.fromEntries(
     Object.entries(EXCLUDED_SETTING_VALUES).map(([value, why]) => [`.config.${value}`, why]),
