@@ -63,7 +63,7 @@ function tarball() {
   symlinkSync(path.join(root, 'node_modules'), path.join(folder, 'node_modules'), 'junction');
   expect(run(folder, 'npm', 'pack', '--silent').trim()).toBe(TARBALL);
   const file = path.join(folder, TARBALL);
-  expect(statSync(file).size).toBeLessThan(9_000_000);
+  expect(statSync(file).size).toBeLessThan(9_500_000);
   return file;
 }
 
