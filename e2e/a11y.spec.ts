@@ -46,7 +46,7 @@ async function faults(page: Page, over = ''): Promise<readonly string[]> {
 /** Dialogs by their keys, and by how the page names what has none. */
 const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<void>])[] = [
   ['Scenarios', (page) => page.keyboard.press('g')],
-  ['Keys', (page) => page.keyboard.press('?')],
+  ['Legend and keyboard shortcuts', (page) => page.keyboard.press('?')],
   ['Glossary', (page) => page.keyboard.press('h')],
   ['Commands', (page) => page.keyboard.press('ControlOrMeta+k')],
   ['Share', (page) => page.getByRole('button', { name: 'Share', exact: true }).click()],
