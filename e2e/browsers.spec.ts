@@ -177,8 +177,9 @@ for (const browser of BROWSERS)
 
     inTab(
       'the tools of the dock open under the stage, and a reload keeps the last @full',
-      async ({ tab }) => {
+      async ({ tab, baseURL }) => {
         inTab.slow();
+        await visit(tab, `${baseURL}#/a-store-dies`);
         await seek(tab, '4.76s');
         await tab.click('Tools');
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });

@@ -17,7 +17,7 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
   const figures = variant.getByRole('table');
   await expect(figures).toBeVisible({ timeout: 60_000 });
   await expect(variant.locator('[data-effects]')).toContainText(
-    /^The variant is worse in 3 of 3 pairs of runs: .*writes (typically )?take/,
+    /^The variant is worse in 3 of 3 pairs of runs: the median write takes/,
   );
   await expect(variant.locator('[data-result]')).toHaveText([
     /^OK · \d+ checks passed$/,

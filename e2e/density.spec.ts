@@ -32,7 +32,7 @@ test('the more Regions a cluster has, the less is said of each, and each can sti
   const heads = stage.getByRole('button', { name: /^Region \d+, keys/ });
   await openAt(page, 'first-light', '3s', 'log');
   await expect(stage.getByRole('button', { name: /^Region \d+, store/ })).toHaveCount(6 * 3);
-  await expect(heads.first()).toHaveText('Region 1');
+  await expect(heads.first()).toHaveText('Region 1 (−∞, e)');
 
   // A thousand are marks of a few pixels. The chosen one and its neighbours have columns, so the keyboard walks from one to the next.
   await page.goto('about:blank');
