@@ -11,7 +11,7 @@ import { BreakRuleScreen } from '../breaking/break-screen.tsx';
 import { LessonView } from '../lesson/lesson-view.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
-import { isLessonFinished, lessonAfterPath } from '../state/lesson-progress.ts';
+import { isLessonFinished, lessonAfterPath, markLessonFinished } from '../state/lesson-progress.ts';
 import type { Screen } from '../state/screen.ts';
 import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
@@ -100,10 +100,16 @@ function StepLesson({ screen, next }: { screen: Extract<Screen, { kind: 'path' }
   const page = usePage();
   if (brokenRule !== null) return <BreakRuleScreen key={brokenRule} rule={brokenRule} header={false} />;
   const endsDesign = design !== 'basics' && step === stepsOfLearningPath(design).length;
+  const openClaims = () => {
+    markLessonFinished({ design, step });
+    next.open();
+  };
   return (
     <LessonView
       onward={endsDesign ? wayToTradeOff(page, design) : next}
-      ending={endsDesign && <WayButton {...next} label={say.paths.toClaims} className="btn explain" />}
+      ending={
+        endsDesign && <WayButton open={openClaims} label={say.paths.toClaims} className="btn explain" />
+      }
       openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}
     />
   );

@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent } from 'react';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage } from '../state/context.ts';
-import { goToLessonStop } from '../state/lesson-moves.ts';
+import { goToLessonStop, markFinishedIfLast } from '../state/lesson-moves.ts';
 import {
   questionStopIndex,
   updateLessonState,
@@ -39,6 +39,7 @@ export function useLessonNavigation(shown: Lesson, { onward, openPrevious }: Adj
     const lesson = store.getState().lesson ?? shown;
     const { index, move, isOpen, endsPath = false } = lesson;
     if (isOpen && isChanging(lesson, store.getState().frame === null)) return;
+    if (isOpen && move === null) markFinishedIfLast(store.getState(), index);
     if (!isOpen) onward?.open();
     // A second press of Continue, while the lesson still plays to its next pause, jumps there.
     else if (move !== null) void goToLessonStop(controller, move.to);
