@@ -34,7 +34,7 @@ for (const [story, verb] of partOf(
     await expect(undo).toBeEnabled();
     if (story === 'dr-undo') await expect(page.getByText(/rewound to 4\.9 s/)).toBeVisible();
     await skip(page, 6);
-    await expect(sentence(page)).toHaveText(/^You (split|merged|moved|killed) .*\. .*\d m?s/);
+    await expect(sentence(page)).toHaveText(/^You (split|merged|transferred|killed) .*\. .*\d m?s/);
 
     const reader = await browser.newPage();
     await reader.goto(await linkOf(page));

@@ -283,9 +283,9 @@ for (const look of ['story', 'instruments'])
     await page.keyboard.press('a');
     await expect.poll(at).toBe(4_400_000);
     for (const [key, words] of [
-      ['ArrowRight', 'needs two votes'],
+      ['ArrowRight', 'needs two of three votes'],
       ['ArrowRight', 'No writes were lost'],
-      ['ArrowLeft', 'needs two votes'],
+      ['ArrowLeft', 'needs two of three votes'],
     ] as const) {
       await page.keyboard.press(key);
       await expect(caption(page)).toContainText(words);

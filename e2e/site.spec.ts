@@ -225,7 +225,11 @@ test('a link chooses only among the listed releases @full', async ({ page, site 
   await expect(note(page)).toContainText(/Raftide 98\.7\.6\. In 99\.0\.0 .* git tag v98\.7\.6/);
   for (const bad of ['', `../r/${RELEASE_NAME}`, '//localhost/']) {
     await open(page, `${site.root}#/first-light?t=0.1s&r=${bad}`);
-    await page.getByRole('alert').filter({ hasText: 'cannot read parts of the link: r.' }).getByRole('button').click();
+    await page
+      .getByRole('alert')
+      .filter({ hasText: 'cannot read parts of the link: r.' })
+      .getByRole('button')
+      .click();
     await expect(note(page)).toHaveCount(0);
     expect(await versionOf(page)).toBe(NEXT);
   }

@@ -31,9 +31,9 @@ test('the space-time diagram shows by keyboard what caused a message, and goes t
 test('the diagram shows more or less, hides a process and shows it again @full', async ({ page }) => {
   await openAt(page, 'first-light', '6.2s&messages=all');
   await openTool(page, 'Messages');
-  await expect(page.getByRole('status', { name: '10 ms across' })).toBeVisible();
+  await expect(page.getByRole('status', { name: '10 ms window' })).toBeVisible();
   await page.getByRole('button', { name: 'Show more time' }).click();
-  await expect(page.getByRole('status', { name: '20 ms across' })).toBeVisible();
+  await expect(page.getByRole('status', { name: '20 ms window' })).toBeVisible();
   await page.getByRole('button', { name: 'Store 2', exact: true }).hover();
   await page.getByRole('button', { name: 'Hide store-2' }).click();
   await expect(page.getByRole('button', { name: 'Store 2', exact: true })).toHaveCount(0);
