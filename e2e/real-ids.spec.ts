@@ -119,13 +119,13 @@ test('each screen shows a pasted store’s own replicas and leaders', async ({ p
     await expect(named(new RegExp(`^Region \\d+, store ${id}, leader`))).toHaveCount(leaders);
   }
   const inspector = await openTool(page, 'Inspector');
-  for (const { id, held } of pasted) {
+  for (const { id, held, leaders } of pasted) {
     await page.evaluate((ref) => window.raftide.select(ref), `store:${id}`);
-    const listed = async () => {
-      const shown = await inspector.innerText();
-      return regions.filter((region) => shown.includes(String(region)));
-    };
-    await expect.poll(listed, `store ${id}`).toEqual(held);
+    await expect(inspector.getByRole('heading', { name: `Store ${id}` })).toBeVisible();
+    const fact = (name: string) =>
+      inspector.getByRole('definition').filter({ has: page.getByRole('button', { name, exact: true }) });
+    await expect(fact('peers')).toHaveText(`peers${held.length}`);
+    await expect(fact('leaders')).toHaveText(`leaders${leaders}`);
   }
   const servers = await openTool(page, 'Servers');
   for (const { id, held, leaders } of pasted)
