@@ -152,7 +152,7 @@ test('opening a tool at a story’s end keeps the whole run in the chart', async
 for (const [story, row] of partOf([
   ['ckpt-global-vs-partial?t=6s', /^partial: /],
   ['dr-undo?t=5s', /^At risk/],
-  ['fr-vs-leader?t=3s', /^Across zones/],
+  ['fr-vs-leader?t=3s', /^Cross-AZ per write/],
   ['capture-joins?t=6s', /^Median lag/],
   ['ycsb-a?t=3s', /^CDC p99/],
 ] as const))
