@@ -153,7 +153,15 @@ test('each picture of a film tells its own moment, also when the engine answers 
   for (const at of ['3.5s', '4s', '4.5s', '5s', '5.5s', '6s', '6.5s']) {
     await seek(page, at);
     await page.evaluate(() => new Promise(requestAnimationFrame));
-    sentences.push(await page.locator(SENTENCE).allTextContents());
+    // A step without room for its time, or for its name, keeps that text for screen readers only.
+    const shown = await page.locator(SENTENCE).evaluateAll((parts) =>
+      parts.map(({ dataset, textContent }, i) => {
+        if (dataset['shows'] === 'dot') return '';
+        const time = dataset['shows'] === 'name' ? parts[i]?.querySelector('b')?.textContent : undefined;
+        return textContent.replace(time ?? '', '');
+      }),
+    );
+    sentences.push(shown);
   }
   expect(new Set(sentences.map((words) => words.join())).size).toBeGreaterThan(2);
 
