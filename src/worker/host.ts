@@ -85,12 +85,14 @@ interface Search<T> {
 function noWork() {
   return {
     drills: new LastComputationCache<DisasterDrillRunner>(),
-    experiments: new LastComputationCache<ReturnType<EngineCore['experiment']>>(),
+    // The narration measures one action while a click on another action's flag looks for the end of that one.
+    experiments: new LastComputationCache<ReturnType<EngineCore['experiment']>>(2),
     ownWrites: new LastComputationCache<ReturnType<EngineCore['followCommand']>>(),
     captionFinders: new LastComputationCache<ReturnType<EngineCore['findCaptions']>>(),
     followers: new LastComputationCache<ReturnType<EngineCore['followWrite']>>(),
     writeReplays: new LastComputationCache<WriteReplay>(),
-    recorders: new LastComputationCache<MessageFlowRecorder>(),
+    // The page asks for the messages of the selected write and of the last action together.
+    recorders: new LastComputationCache<MessageFlowRecorder>(2),
     forks: new LastComputationCache<Search<ForkExplanation>>(),
     ruleSearches: new LastComputationCache<Search<PreventingRuleResult>>(),
     branchPoints: new LastComputationCache<Result<BranchPoint>>(),

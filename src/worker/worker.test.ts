@@ -13,8 +13,10 @@ import { FramePacker } from './frame-packer.ts';
 import type { FramePacket, PackedTimelineMarks } from './frame-packet.ts';
 import { EngineHost } from './host.ts';
 import type { FrameEncoder } from './host.ts';
+import type { EngineCalls } from './protocol.ts';
 
 const S = 1_000_000;
+const KILL = { do: 'kill', process: 'store-3' } as const;
 
 function story(): ScenarioDoc {
   const scenario = libraryDoc('first-light');
@@ -106,6 +108,48 @@ describe('the calls to the engine', () => {
     await whole.load(story());
     expect(moved.frame.fingerprint).toBe((await whole.advance(2 * S, 10_000)).frame.fingerprint);
     engine.close();
+  });
+
+  test.each<[string, (host: EngineCalls, place: number) => Promise<boolean>]>([
+    [
+      'message flows',
+      async (host, place) => {
+        const from = place * S + 1;
+        const spec = { action: KILL, from, steps: [{ at: from + S }] };
+        return (await host.flow(spec, 0)).done;
+      },
+    ],
+    [
+      'experiments',
+      async (host, place) => {
+        const state = await host.experiment(
+          { commands: [place], horizonUs: S },
+          (place + 1) * S,
+          Infinity,
+          0,
+        );
+        return state?.closedAt !== null;
+      },
+    ],
+  ])('two %s that take turns need no more time slices than each does alone', async (_, slice) => {
+    const slicesOf = async (places: readonly number[], limit: number) => {
+      const host = new EngineHost(WHOLE);
+      const commands = [
+        { ...KILL, at: S },
+        { do: 'restart', process: KILL.process, at: 2 * S },
+      ] as const;
+      await host.load({ ...story(), commands });
+      await host.advance(3 * S, Infinity);
+      let [open, slices] = [places, 0];
+      for (; open.length > 0 && slices <= limit; slices++) {
+        const isDone = await Promise.all(open.map((place) => slice(host, place)));
+        open = open.filter((_place, i) => !isDone[i]);
+      }
+      return slices;
+    };
+    const alone = [await slicesOf([0], Infinity), await slicesOf([1], Infinity)];
+    expect(Math.min(...alone)).toBeGreaterThan(1);
+    expect(await slicesOf([0, 1], Math.max(...alone))).toBe(Math.max(...alone));
   });
 
   test('a far seek keeps fewer keyframes on its way, and the run stays the same', async () => {
