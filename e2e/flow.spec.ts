@@ -6,6 +6,7 @@ import {
   act,
   copiedBy,
   expect,
+  freshTest,
   inspector,
   linkOf,
   momentOf,
@@ -150,4 +151,17 @@ test('Messages draws the selected write, with as many refusals as its waterfall 
   const labels = await arrow(page, /NotLeader/).evaluateAll((all) => all.map((each) => each.ariaLabel ?? ''));
   const countIn = (text: string) => Number(/×(\d+)/.exec(text)?.[1] ?? 1);
   expect(labels.reduce((sum, label) => sum + countIn(label), 0)).toBe(countIn(listed));
+});
+
+freshTest('Messages draws a write whose waterfall arrives after the tab was opened', async ({ page }) => {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await page.route(/\/replay-[\w-]+\.js/, (route) => released.then(() => route.continue()));
+  await openAt(page, 'a-store-dies', '6.2s');
+  await page.keyboard.press('ControlOrMeta+k');
+  await page.getByRole('dialog').getByRole('combobox').fill('slowest write');
+  await page.keyboard.press('Enter');
+  await page.getByRole('tab', { name: 'Messages' }).click();
+  await expect(page.locator('.tool-empty[aria-busy=true]')).toBeVisible();
+  release();
+  await expect(arrow(page, /^The put of/)).toHaveAttribute('aria-pressed', 'true');
 });

@@ -8,7 +8,8 @@ import { useFontLoads } from '../widgets/canvas-layer.tsx';
 
 /**
  * Returns the page's state for rendering text and DOM. Fields such as `journal` and `experiment` change twenty times a second, so during
- * playback they are read only when the moment that React shows has changed.
+ * playback they are read only when the moment that React shows has changed. A field that a query fills in later must be listed below, or a
+ * paused page would never show it.
  */
 export function useThrottledUiState(): UiState {
   const { store } = usePage();
@@ -37,6 +38,7 @@ export function useThrottledUiState(): UiState {
     // During playback, a change of the open log's records alone does not trigger a render.
     state.playing ? state.openLog?.region : state.openLog,
     state.selection,
+    state.playing ? null : state.waterfall,
     state.tool,
     ...DISPLAY_CHOICE_KEYS.map((key) => state[key]),
     state.scenario,
