@@ -1,5 +1,5 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
-import { finished, unfinished, type Slice } from '../../../jobs/until-done.ts';
+import { useEffect, useEffectEvent, useMemo, useState } from 'react';
+import { finished, unfinished, untilDone, type Slice } from '../../../jobs/until-done.ts';
 import type { ExperimentState } from '../../../model/experiment.ts';
 import type { MessageFlow } from '../../../model/flow.ts';
 import type { SimTime } from '../../../model/time.ts';
@@ -140,25 +140,37 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   };
 }
 
+interface KnownAnswer<T> {
+  readonly key: string;
+  readonly commands: UiState['commands'];
+  readonly answer: T;
+}
+
 /**
- * Returns the engine's newest answer for a run with these commands, and `isDue` while that is not yet the answer to `question`. Sends one
- * query at a time, and repeats it until it is done.
+ * Returns the engine's newest answer for a run with these commands, and `isDue` while that is not yet the answer to `question`. During
+ * playback the question changes faster than the engine answers, so a new one takes over the next time slice instead of starting over.
  */
 function useAnswer<T>(question: Question<T> | null, commands: UiState['commands']) {
   const { controller, crashed } = usePage();
-  const [cached, setKnown] = useState<{ key: string; commands: object; answer: T } | null>(null);
-  const [turn, setTurn] = useState(0);
-  const isAsking = useRef(false);
-  const needsFetch = question !== null && (cached?.key !== question.key || cached.commands !== commands);
-  useEffect(() => {
-    if (!needsFetch || isAsking.current) return;
-    isAsking.current = true;
-    controller.ask(question.ask).then((answer) => {
-      isAsking.current = false;
-      // A null answer means that another run was opened meanwhile. Render again to send that run's query, which had to wait.
-      if (answer === null || !answer.done) setTurn(turn + 1);
-      else setKnown({ key: question.key, commands, answer: answer.value });
-    }, crashed);
+  const [known, setKnown] = useState<KnownAnswer<T> | null>(null);
+  const isDue = question !== null && (known?.key !== question.key || known.commands !== commands);
+  const askNewest = useEffectEvent(async (): Promise<Slice<KnownAnswer<T> | null>> => {
+    if (question === null) return finished(known);
+    const slice = await controller.ask(question.ask);
+    // A null slice means that another run was opened meanwhile, whose question comes next.
+    return slice?.done === true
+      ? finished({ key: question.key, commands, answer: slice.value })
+      : unfinished(null);
   });
-  return { answer: cached?.commands === commands ? cached.answer : null, isDue: needsFetch };
+  useEffect(() => {
+    if (!isDue) return undefined;
+    const owner = new AbortController();
+    untilDone(() => askNewest(), owner.signal).then(
+      setKnown,
+      (error: unknown) => owner.signal.aborted || crashed(error),
+    );
+    return () => owner.abort();
+    // An answer to an older question leaves `isDue` true, so each answer must run this effect again.
+  }, [isDue, known, crashed]);
+  return { answer: known?.commands === commands ? known.answer : null, isDue };
 }
