@@ -67,7 +67,6 @@ const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<
   ],
 ];
 
-test.describe.configure({ timeout: 300_000 });
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
 test('neither the stage nor a tool has an accessibility fault @full', async ({ page }) => {

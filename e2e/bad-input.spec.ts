@@ -137,7 +137,6 @@ test('a bad document or moment given to a script is a failure, not a throw', asy
 });
 
 test('bad links one after another, of every kind, never blank the page @full', async ({ page }) => {
-  test.setTimeout(300_000);
   await open(page);
   // As long as an address bar holds; the longest are a matter of the decoder alone.
   const links = (await badLinks(Rng.fromSeed(11), 66)).filter(({ link }) => link.length < 40_000);

@@ -20,7 +20,10 @@ async function visit(tab: Tab, url: string): Promise<void> {
   await expect.poll(() => tab.evaluate(() => 'raftide' in window), { timeout: 60_000 }).toBe(true);
   await tab.evaluate(() => {
     const note = (error: unknown) => document.body.setAttribute('data-thrown', String(error));
-    addEventListener('error', (event) => note(event.message));
+    addEventListener('error', ({ message }) => {
+      // A browser uses this event, although nothing was thrown, to say that it will report an element's new size in the next frame.
+      if (!message.startsWith('ResizeObserver loop')) note(message);
+    });
     addEventListener('unhandledrejection', (event) => note(event.reason));
     return window.raftide.ready;
   });
@@ -167,7 +170,6 @@ for (const browser of BROWSERS)
     inTab(
       'a first visit shares a link that opens as in Node, and a saved lesson plays from disk',
       async ({ tab, page }, info) => {
-        inTab.slow();
         await expectFirstVisitToShareItsRun(tab);
         const file = info.outputPath('lesson.html');
         await saveLesson(page, file);
@@ -178,7 +180,6 @@ for (const browser of BROWSERS)
     inTab(
       'the tools of the dock open under the stage, and a reload keeps the last @full',
       async ({ tab, baseURL }) => {
-        inTab.slow();
         await visit(tab, `${baseURL}#/a-store-dies`);
         await seek(tab, '4.76s');
         await tab.click('Tools');

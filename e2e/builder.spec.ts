@@ -26,7 +26,6 @@ async function boxOf(locator: ReturnType<Page['locator']>) {
 test('five zones with one far away, a bank and Kafka are built with the mouse, and the link runs the same headless @full', async ({
   page,
 }) => {
-  test.slow();
   await open(page, '#/');
   await page.getByRole('link', { name: /Raftide/ }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Cluster builder' }).click();
@@ -187,7 +186,6 @@ test('cities are built with the mouse, with their replicas and leaders', async (
 });
 
 test('a standby’s first city is lost, and writes stop until a person switches @full', async ({ page }) => {
-  test.slow();
   await open(page, '#/new');
   await page.getByLabel('Start from…').selectOption('A standby with a redo log');
   await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('downstream, three stores');

@@ -34,8 +34,6 @@ async function closeDialog(page: Page): Promise<void> {
 }
 
 test.describe('by keyboard alone', () => {
-  test.setTimeout(240_000);
-
   test('time: play, rates, steps, seeking, running until something, undo, redo, a former future @full', async ({
     page,
   }) => {
@@ -273,7 +271,6 @@ test('a screen reader hears who leads, what was done, and what is violated', asy
 
 test.describe('with reduced motion', () => {
   freshTest.use({ contextOptions: { reducedMotion: 'reduce' } });
-  test.setTimeout(240_000);
 
   freshTest('nothing moves and nothing is lost @full', async ({ page, browser, baseURL }) => {
     await openAt(page, 'first-light', '6.3s');

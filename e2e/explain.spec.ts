@@ -75,7 +75,6 @@ for (const [language, colorScheme, letters] of [
   freshTest(
     `every stop shows its subject, and the last hands the cluster over (${language}) @full`,
     async ({ page }) => {
-      test.slow();
       await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
       await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
       await watchCanvases(page);

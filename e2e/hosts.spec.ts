@@ -45,7 +45,6 @@ for (const [name, start] of partOf(Object.entries(HOSTS), 2))
     page,
     context,
   }, info) => {
-    test.slow();
     const { address, stop } = await start(info.outputPath('package'));
     const visit = async () => {
       await page.goto('about:blank');

@@ -39,7 +39,6 @@ function reportOf(...flags: string[]): HuntReport {
 freshTest(
   'a hunt finds the same failure with one worker and with three, and its runs can be watched @full',
   async ({ page, context }) => {
-    test.setTimeout(400_000);
     await withWorkers(page, 1);
     await open(page, '#/first-light');
     await openTool(page, 'Rules');
@@ -77,7 +76,6 @@ freshTest(
 freshTest(
   'a find that nobody would notice is followed by its harm, which can be watched @full',
   async ({ page }) => {
-    test.setTimeout(300_000);
     await page.goto('./#/hunt/R-FLUSH-LEADER');
     await expect(screen(page)).toContainText('Only an internal invariant was violated', LONG);
     const harm = page.getByRole('region', { name: 'Can it affect clients?' });
@@ -105,7 +103,6 @@ freshTest(
 );
 
 freshTest('a hunt for the harm that is stopped does not say that it found none @full', async ({ page }) => {
-  test.setTimeout(240_000);
   await page.goto('./#/hunt/R-PREVOTE');
   const harm = page.getByRole('region', { name: 'Can it affect clients?' });
   await expect(harm).toContainText('so far', LONG);
@@ -117,7 +114,6 @@ freshTest('a hunt for the harm that is stopped does not say that it found none @
 test('a hunt in the open scenario can be stopped, says that it proves nothing, and takes a lag as its goal', async ({
   page,
 }) => {
-  test.setTimeout(240_000);
   await open(page, '#/resolved-ts');
   await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
   await expect(page.locator('.hunt-dots button').first()).toBeVisible(LONG);
@@ -135,7 +131,6 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
 freshTest(
   'a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place @full',
   async ({ page }) => {
-    test.setTimeout(240_000);
     await open(page, '#/first-light');
     await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
     await page.getByLabel('Search in').selectOption('random scenarios');
@@ -183,7 +178,6 @@ freshTest(
 freshTest(
   'in random scenarios the page finds what the command finds with the same seed @full',
   async ({ page }) => {
-    test.setTimeout(240_000);
     const { found } = reportOf('--goal', 'lag write 5s', '--seed', '2');
     await page.goto('./#/hunt');
     await page.getByLabel('Look for').selectOption('write');

@@ -216,7 +216,6 @@ for (const [query, parts] of partOf([
   });
 
 test('an embed shows any tool alone, whatever its link says of the dock', async ({ page }) => {
-  test.slow();
   for (const [id, , content] of partOf([...TOOL_VIEWS, ['inspector', '', 'servers']])) {
     await embed(page, `&view=${id}`, '#/a-store-dies?t=1s&look=instruments');
     await expect(view(page, content), id).toBeInViewport({ ratio: 1 });

@@ -139,7 +139,6 @@ for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREE
     test(`no text is overprinted in ${link}${isChinese ? ', in Chinese' : ''}${index % 5 === 0 ? '' : ' @full'}`, async ({
       page,
     }) => {
-      test.slow();
       await open(page, `#/${link}`);
       if (link.startsWith('design/')) await expect(page.locator('[data-lesson][data-stop]')).toBeVisible();
       await expect(page.locator('main progress')).toHaveCount(0);

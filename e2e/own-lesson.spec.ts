@@ -16,7 +16,6 @@ const lineOf = (script: Locator, index: number) =>
 freshTest(
   'a lesson made with the mouse on the first screen is the same in a link, an embed and a file @full',
   async ({ page, browser }, info) => {
-    freshTest.slow();
     await open(page, '');
     const playPause = page.locator('.story-play');
     const playPast = (at: number) => expect.poll(async () => (await momentOf(page)).at).toBeGreaterThan(at);

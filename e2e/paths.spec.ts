@@ -187,7 +187,6 @@ for (const design of LEARNING_PATH_IDS)
     freshTest(
       `Enter alone walks ${design}, and every stop is whole (${language}) @full`,
       async ({ page }) => {
-        test.slow();
         await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
         await page.emulateMedia({ reducedMotion: 'reduce', colorScheme });
         await watchCanvases(page);
@@ -280,7 +279,6 @@ test('on a low phone, a Result scrolls to what it points at, and no ring lies on
 
 for (const design of LEARNING_PATH_IDS)
   freshTest(`in a column, every stop of ${design} draws what it names @full`, async ({ page }) => {
-    test.slow();
     await watchCanvases(page);
     for (const { step } of stepsOfLearningPath(design)) await expectSubjectsInColumn(page, design, step);
   });

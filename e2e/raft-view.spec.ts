@@ -76,7 +76,6 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
 test('a replica that moves shows its snapshot in flight and then both halves of the joint state @full', async ({
   page,
 }) => {
-  test.slow();
   await openAt(page, 'az-move', '1s', 'inspector');
   await goUntil(page, ['progress', 'snapshot up to \\d+ in flight']);
   const panel = inspector(page);
@@ -100,7 +99,6 @@ const FIELDS: readonly [type: string, fields: readonly string[]][] = [
 ];
 
 test('a raft message tells every field in words @full', async ({ page }) => {
-  test.slow();
   await openAt(page, 'az-move', '2s', 'inspector');
   const open = new Map(FIELDS);
   for (let i = 0; i < 2_000 && open.size > 0; i++) {

@@ -15,7 +15,6 @@ import {
 } from './helpers.ts';
 
 test('a pasted cluster obeys its real ids, and no screen or tool shows another', async ({ page }) => {
-  test.slow();
   page.setDefaultTimeout(30_000);
   const { stores, regions, text } = clusterWithHighIds(3, 1_001);
   const expectOnlyRealIds = async (place: string) => {
@@ -95,7 +94,6 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
 });
 
 test('each screen shows a pasted store’s own replicas and leaders', async ({ page }) => {
-  test.slow();
   const { stores, regions, text } = clusterWithHighIds(3, 1_001);
   // As pasted, Region `i` has replicas on the three stores from `stores[i]` on, and the first of them is its leader.
   const pasted = stores.map((id, i) => ({

@@ -71,7 +71,6 @@ test('in full screen the period blanks the screen, and B closes what it opened',
 });
 
 test('the remote alone presents a path, and then its curve @full', async ({ page }) => {
-  test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await open(page, '#/design/undo');
   await page.keyboard.press('f');

@@ -94,7 +94,6 @@ const RECORDED = new Set(KINDS.map((rows) => rows[0]?.[0]));
 
 for (const [name, link, reach, shows] of KINDS.flat())
   test(`a reload, a link, a picture and a script show ${name}`, async ({ page }, testInfo) => {
-    test.slow();
     await open(page, link);
     await reach(page);
     const sent = await seen(page, shows);

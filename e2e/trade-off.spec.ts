@@ -80,7 +80,6 @@ test('choosing the chosen point again keeps its curve open, and whole at 200 % z
 });
 
 test('after Kill capture the form proposes the lease, and a link restores the curve', async ({ page }) => {
-  test.slow();
   await openAt(page, 'a-store-dies', '3s');
   await page.locator('[data-verb=kill]').click();
   await openTool(page, 'A range of values');
@@ -139,7 +138,6 @@ test('a bad link opens its run with a warning', async ({ page }) => {
 freshTest(
   'a demo varies and clicks, and the saved points are those of the command @full',
   async ({ page }) => {
-    test.slow();
     const demo = await openDemo('fr-vs-leader', { page, url: './', pace: 0 });
     await expect(demo.point(1)).rejects.toThrow('no trade-off is shown');
     expect(await demo.vary()).toContain('2 replicas per zone');
@@ -168,7 +166,6 @@ freshTest('the last step of a path leads to its dial, in an embed too @full', as
 
 for (const language of ['en', 'zh'])
   freshTest(`What if? shows each dial whole, at three sizes (${language}) @full`, async ({ page }) => {
-    test.slow();
     await page.addInitScript((id) => localStorage.setItem('raftide.language', id), language);
     await watchCanvases(page);
     await page.goto('./');

@@ -5,7 +5,6 @@ const SLOWLY = { timeout: 90_000 };
 const NAME = '<b>Evict</b> & wait';
 
 test('two remedies are compared by mouse, and a link and a saved page have both', async ({ page }) => {
-  test.slow();
   await openAt(page, 'wrong-remedy', '4s');
   const tool = page.getByRole('tabpanel', { name: 'What if?' });
   const names = tool.getByRole('rowheader').getByRole('button');

@@ -20,7 +20,6 @@ async function linkTo(id: string, changes: Partial<ScenarioDoc>, viewpoint: Part
 test('after a click that breaks a guarantee, a phone has the button, and a card returns to the run', async ({
   page,
 }) => {
-  test.slow();
   await page.setViewportSize({ width: 390, height: 844 });
   await open(
     page,

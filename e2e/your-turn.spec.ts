@@ -63,7 +63,6 @@ for (const design of PUBLISHED_DESIGN_IDS)
   freshTest(
     `the switches of ${design} give different answers, and take any order @full`,
     async ({ page }) => {
-      test.slow();
       await page.setViewportSize({ width: 1366, height: 650 });
       const { stop, switches } = await openTurn(page, design);
       const before = await momentOf(page);
@@ -112,7 +111,6 @@ for (const turn of YOUR_TURNS)
   test(`a demo plays ${turn.name} in the frame, with the same run twice${turn.design === 'rawkv-cdc' ? '' : ' @full'}`, async ({
     page,
   }) => {
-    test.slow();
     const demo = await demoOn(page, `${stepHref(turn)}?stop=${turn.stop}`);
     await expect(demo.press('Explode')).rejects.toThrow(/the switches are: .+; Start again$/);
     await expect(demo.press('Start again')).rejects.toThrow('it is disabled now');
