@@ -135,7 +135,7 @@ freshTest(
     await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
     await page.getByLabel('Search in').selectOption('random scenarios');
     await expect(page).toHaveURL(/#\/hunt\?r=[\w.-]+$/);
-    await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
+    await expect(button(page, 'Run 1, based on drawn-race: passes')).toBeVisible(LONG);
     const dots = page.locator('.hunt-dots button');
     const marks = page.getByRole('region', { name: 'How far did the hunt get?' });
     await expect(marks.getByRole('region', { name: 'Not reached' })).toBeHidden();
