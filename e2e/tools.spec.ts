@@ -88,3 +88,13 @@ test('the views of the whole cluster stay reachable while something is selected'
     await expect(panel.getByRole('heading', { name: 'Store 2' })).toBeVisible();
   }
 });
+
+test('the selected tab stays in view when the window narrows', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openAt(page, 'a-store-dies', '2s', 'script');
+  const tab = page.getByRole('tab', { selected: true });
+  await expect(tab).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 390, height: 800 });
+  await painted(page);
+  await expect(tab).toBeInViewport({ ratio: 0.98 });
+});
