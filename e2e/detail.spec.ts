@@ -41,6 +41,8 @@ test('with the dock open a cell has its term, commit index and timer, and a card
   await page.getByRole('button', { name: 'Tools', exact: true }).click();
   const peer = (await frameOf(page)).peers.find(({ region, role }) => region === 2 && role === 'leader');
   await expect(leader).toContainText(`t${peer?.term} #${peer?.commit}`);
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await expect(leader).toContainText(`term ${peer?.term}, index ${peer?.commit}`);
   await expect(follower.locator('.stage-detail svg')).toBeVisible();
 
   const card = page.locator('[data-hover-card]');

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
-import { labelFont, textWidth } from '../base/text-width.ts';
+import { firstTextThatFits, labelFont, textWidth } from '../base/text-width.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
 import { columnGapFor } from './layout.ts';
 import type { StoreRowLayout } from './layout.ts';
@@ -127,9 +127,6 @@ function widestGap({ x, w }: Rect, taken: readonly (readonly [number, number])[]
   return widest;
 }
 
-/** The factor by which the letter spacing in `stage.css` narrows a cell's term and commit index. */
-const FIGURES_NARROWED = 0.92;
-
 function widthOf(words: string, unit: number): number {
   return textWidth(words, labelFont(13.5, unit, 600));
 }
@@ -187,10 +184,15 @@ function spokenRole(state: string, words: string): string {
 
 /** A replica's election timer, its role, and its term and commit index. Where they do not all fit, the role stays. */
 function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; room: number; unit: number }) {
-  const termCommitText = say.story.stage.detail(peer.term, peer.commit);
+  const { detail, leader } = say.story.stage;
   const hasTimer = peer.role !== 'leader' && peer.note !== 'hibernated' && !peer.learner;
-  const figuresW = textWidth(termCommitText, { ...labelFont(12, unit), mono: true }) * FIGURES_NARROWED;
-  const neededWidth = (hasTimer ? 14 : 0) + widthOf(words, unit) + figuresW + 12;
+  // Every replica leaves room for "leader", so that the cells of a Region abbreviate alike.
+  const roleWidth = Math.max((hasTimer ? 14 : 0) + widthOf(words, unit), widthOf(leader, unit));
+  const figures = firstTextThatFits(
+    [false, true].map((isBrief) => detail(peer.term, peer.commit, isBrief)),
+    labelFont(12, unit),
+    room - roleWidth - 14,
+  );
   return (
     <span className="stage-detail">
       {hasTimer && (
@@ -212,7 +214,7 @@ function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; roo
         </svg>
       )}
       {words}
-      {neededWidth <= room && <small className="num">{termCommitText}</small>}
+      {figures !== undefined && <small className="stage-term">{figures}</small>}
     </span>
   );
 }

@@ -30,7 +30,8 @@ export const stageStringsEn = {
     reads: 'Reads',
     writes: 'Writes',
     tide: 'Resolved ts',
-    detail: (term: number, commit: number) => `t${term} #${commit}`,
+    detail: (term: number, commit: number, isBrief: boolean) =>
+      isBrief ? `t${term} #${commit}` : `term ${term}, index ${commit}`,
     client: 'Client',
     inZone: (zone: string) => `in ${zone}`,
     write: (op: string, key: string, ts: string) =>

@@ -35,7 +35,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     reads: '读',
     writes: '写',
     tide: '水位',
-    detail: (term, commit) => `t${term} #${commit}`,
+    detail: (term, commit, isBrief) => (isBrief ? `t${term} #${commit}` : `term ${term}, index ${commit}`),
     client: '客户端',
     inZone: (zone) => `位于${zone}`,
     write: (op, key, ts) => (key === '' ? `${op} ${ts}` : `${op} “${key}”${ts === '' ? '' : ` @ ts ${ts}`}`),
