@@ -157,7 +157,7 @@ for (const [index, [kind, links]] of Object.entries({ ...STORIES, ...OTHER_SCREE
 test('the longest row of steps has room beside its buttons @full', async ({ page }) => {
   await open(page, '#/capture-joins?t=9s');
   await page.locator('[data-verb=kill-owner]').click();
-  await expect(page.locator('.story-steps')).toContainText('dies');
+  await expect(page.locator('.story-steps')).toContainText('crashes');
   await pause(page);
   await seek(page, 15);
   await closeNotices(page);
