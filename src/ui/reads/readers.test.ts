@@ -88,7 +88,13 @@ test('pills lie in their zones, below the stores and apart, at any size', async 
   await fc.assert(
     fc.property(...sizes, places, fc.boolean(), (w, h, readerZones, hasChangefeed) => {
       const unit = w <= 700 ? 0.8 : Math.max(0.66, Math.min(w / 1_376, h / 640));
-      const parts = { hasChangefeed, captures: 2, hasPd: false, hasSubject: false, hasSwitch: true };
+      const parts = {
+        hasChangefeed,
+        captures: 2,
+        hasPd: false,
+        hasSubject: false,
+        switchLabels: ['Reads', 'Writes'],
+      };
       const layout = layoutStage({ zones, stores: frame.stores }, { w, h }, w <= 700, unit, {
         ...parts,
         readerZones,

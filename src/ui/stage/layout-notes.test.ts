@@ -18,7 +18,7 @@ function laidOut(faults: readonly FaultStatement[], w = 1_376, h = 640, hasChang
     captures: 1,
     hasPd: false,
     hasSubject: false,
-    hasSwitch: false,
+    switchLabels: [],
     openZone: null,
     only: null,
   };

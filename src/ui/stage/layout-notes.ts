@@ -196,9 +196,6 @@ function stripBelow(
   return rect(header.x + 2, top, header.w - 4, Math.min(mostH, (next?.cellY ?? line.y + line.h) - top));
 }
 
-/** The width kept free for the switch between the picture and the resolved-ts view (tide), at the right end of the strip below the zones. */
-export const VIEW_SWITCH_WIDTH_PX = 150;
-
 /** Returns the free strip below the zones or, if there is none, the bottom edge of the last zone. */
 export function freeStripBelowZones({
   bands,
@@ -208,13 +205,13 @@ export function freeStripBelowZones({
   txnStrip,
   tide,
   subject,
-  choice,
+  viewSwitchW,
 }: StageLayout): Rect {
   const [band, line] = [bands.at(-1)?.box, bands.at(-1)?.lines.at(-1)];
   const boxAbove = txnStrip ?? ledger ?? readCosts ?? band ?? header;
   const bottom = boxAbove.y + boxAbove.h;
   const boxBelow = tide ?? subject;
-  const right = header.x + header.w - (choice === null ? 0 : VIEW_SWITCH_WIDTH_PX);
+  const right = header.x + header.w - viewSwitchW;
   if (boxBelow !== null) return rect(4, bottom + 1, right - 4, boxBelow.y - bottom - 2);
   const h = Math.min(26, bottom - (line === undefined ? bottom : line.cellY + line.cellH));
   return rect(header.x + 2, bottom - h, header.w - 4, h);

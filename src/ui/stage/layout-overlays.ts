@@ -3,12 +3,7 @@ import { drawingAreaOf } from '../base/drawing-area.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { drawnSpansOfCapture } from './capture-rows.tsx';
 import { spanSegmentsOf } from './subscription-gaps.tsx';
-import {
-  freeStripBelowZones,
-  layoutStatusNotes,
-  VIEW_SWITCH_WIDTH_PX,
-  type ProcessNoteRow,
-} from './layout-notes.ts';
+import { freeStripBelowZones, layoutStatusNotes, type ProcessNoteRow } from './layout-notes.ts';
 import { spanExtentOf } from './render-state.ts';
 import type { StageRowProps } from './stage-button.tsx';
 import { spansPictureAt } from '../subjects/spans.ts';
@@ -71,8 +66,7 @@ export function layoutOverlays(props: StageRowProps) {
   const cells = bands.flatMap(({ lines }) =>
     lines.map(({ cellY, cellH }) => ({ ...header, y: cellY, h: cellH })),
   );
-  const viewSwitch =
-    choice === null ? [] : [{ ...choice, x: strip.x + strip.w, w: VIEW_SWITCH_WIDTH_PX + 10 }];
+  const viewSwitch = choice === null ? [] : [{ ...choice, x: strip.x + strip.w, w: layout.viewSwitchW + 10 }];
   const boxes = [...fixed, ...notes.map(({ box }) => box), ...cells, ...viewSwitch];
   return { log, key, backlogs, notes, boxes, isEmpty: !isLogOpen && notes.length === 0 };
 }

@@ -10,7 +10,7 @@ test('the rows of the stage and the plots of its chart lie inside its height and
     captures: fc.integer({ min: 1, max: 6 }),
     hasPd: fc.boolean(),
     hasSubject: fc.boolean(),
-    hasSwitch: fc.boolean(),
+    switchLabels: fc.constantFrom([], ['Picture', 'Sorter', 'Resolved ts']),
     openZone: fc.constant(null),
     only: fc.constant(null),
   });

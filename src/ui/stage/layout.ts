@@ -1,6 +1,7 @@
 import { clamp, rect } from '../base/geometry.ts';
 import type { Frame, ProcessRow, StoreRow, ZoneRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
 import type { EmbeddableStagePart } from '../state/tools.ts';
 import {
   stackedChartHeightShare,
@@ -64,8 +65,8 @@ export interface StageContentOptions {
   /** True if the panel of materialized views shows several clusters. */
   readonly hasTallBoard?: boolean;
   readonly openZone: string | null;
-  /** True if the story has its own picture, so a row is needed for the switch between the picture and the resolved-ts view (tide). */
-  readonly hasSwitch: boolean;
+  /** The labels of the view switch. If there are none, no row is kept for the switch. */
+  readonly switchLabels: readonly string[];
   /** True if the cluster diagram drops parts rather than scroll when it lacks height, as in an embed. */
   readonly shrinks?: boolean;
   /** True if room must be kept for a table of results below the chart. */
@@ -144,6 +145,8 @@ export interface StageLayout<S = StoreRow> {
   readonly subject: Rect | null;
   /** The row of the switch between the story's picture and the resolved-ts view (tide). */
   readonly choice: Rect | null;
+  /** The width that the switch takes at the right end of that row; 0 without a switch. */
+  readonly viewSwitchW: number;
   /** The single row for the servers lost in a disaster, which replaces all rows above the story's picture. */
   readonly lost: Rect | null;
   readonly lanes: readonly Rect[];
@@ -277,7 +280,7 @@ function layoutBoard<S extends Placed>(
     hasChangefeed: false,
     hasPd: false,
     hasSubject: false,
-    hasSwitch: false,
+    switchLabels: [],
     hasLedger: false,
     txnStripH: 0,
     only: isShortPhone ? 'present' : content.only,
@@ -356,6 +359,7 @@ function layoutParts<S extends Placed>(
     height: h,
     board: null,
     lost: content.isLost === true ? present.rows.choice : null,
+    viewSwitchW: viewSwitchWidth(content.switchLabels, unit),
     ...shownParts,
     ...traits,
     ...present.rows,
@@ -385,7 +389,7 @@ function fixedHeights(
   { px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>,
   content: StageContentOptions,
 ) {
-  const { hasSubject, hasSwitch, captures, only } = content;
+  const { hasSubject, switchLabels, captures, only } = content;
   const laneH =
     content.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
@@ -406,7 +410,10 @@ function fixedHeights(
     isShared: sharesHeight,
     footH: Math.max(sinkH, tableH),
     spareH: Math.max(0, tableH - sinkH),
-    gap: hasSwitch ? gaps.switched : Number(sharesHeight && content.hidesCluster !== true) * gaps.plain,
+    gap:
+      switchLabels.length > 0
+        ? gaps.switched
+        : Number(sharesHeight && content.hidesCluster !== true) * gaps.plain,
   };
 }
 
@@ -500,7 +507,7 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], conten
     tide: isShared && !hasSubject ? boxBelowZones : null,
     subject: hasSubject ? rect(0, boxBelowZones.y, stageW, boxBelowZones.h) : null,
 
-    choice: content.hasSwitch ? rect(0, boxBelowZones.y - gap, stageW, gap) : null,
+    choice: content.switchLabels.length > 0 ? rect(0, boxBelowZones.y - gap, stageW, gap) : null,
     lanes,
     target: hasSink(content) ? row(lanesY + lanes.length * laneH + px(12, 4) + spareH / 2, targetH) : null,
   };
@@ -602,6 +609,12 @@ function bandsOf<S>(
 /** Returns how far above the chart its title is centred, in pixels: level with the Regions' names, even if those are hidden. */
 export function chartTitleOffset({ unit }: StageLayout): number {
   return Math.round(Math.max(22, 32 * unit)) / 2;
+}
+
+/** Returns the width of the view switch, with the font, padding and borders that `.stage-choice` gives its buttons. */
+function viewSwitchWidth(labels: readonly string[], unit: number): number {
+  const font = labelFont(12.5, unit, 600);
+  return labels.reduce((w, label) => w + textWidth(label, font) + 1.3 * font.px + 4, 0);
 }
 
 /** Returns the place of the switch between the designs of timestamps, right above the stores' clocks; null if it has no room there. */

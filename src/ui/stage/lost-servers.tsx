@@ -6,9 +6,6 @@ import { say } from '../strings/index.ts';
 import { CaptureRows } from './capture-rows.tsx';
 import { rectStyle, StageButton, type StageRowProps } from './stage-button.tsx';
 
-/** The width kept free for the view switch at the end of the row. */
-const VIEW_SWITCH_WIDTH_PX = 190;
-
 /** Draws the dead upstream servers in one row after a disaster, and below them the changefeed's target. */
 export function LostUpstreamRow({ box, ...props }: StageRowProps & { box: Rect }) {
   const { frame, layout } = props;
@@ -16,7 +13,7 @@ export function LostUpstreamRow({ box, ...props }: StageRowProps & { box: Rect }
     ({ kind, cluster }) => cluster === 'upstream' && ['pd', 'store', 'capture'].includes(kind),
   );
   const left = layout.isCompact ? 110 : layout.header.x;
-  const right = box.w - VIEW_SWITCH_WIDTH_PX * Math.max(0.85, layout.unit);
+  const right = box.w - layout.viewSwitchW - 6;
   const w = (right - left - 4) / servers.length;
   return (
     <>

@@ -29,14 +29,14 @@ function partsOf(
 test('the plain stage has PD, a switch and the chart of latency, and nothing else', () => {
   const content = partsOf();
   const present = Object.entries(content).flatMap(([name, value]) => (value === true ? name : []));
-  expect(present).toEqual(['hasPd', 'isPdOptional', 'hasSwitch']);
-  expect(content).toMatchObject({ chart: 'latency', txnStripH: 0, only: null });
+  expect(present).toEqual(['hasPd', 'isPdOptional']);
+  expect(content).toMatchObject({ chart: 'latency', txnStripH: 0, only: null, switchLabels: ['Cluster'] });
 });
 
 test('a picture and the sorter take the subject’s row, and a board has its switch elsewhere', () => {
   expect(partsOf({ shown: 'sorter' }).hasSubject).toBe(true);
   expect(partsOf({ shown: 'reads' })).toMatchObject({ hasSubject: false, showsReads: true });
-  expect(partsOf({ shown: 'board', own: 'board' })).toMatchObject({ hasBoard: true, hasSwitch: false });
+  expect(partsOf({ shown: 'board', own: 'board' })).toMatchObject({ hasBoard: true, switchLabels: [] });
 });
 
 test('a design has its own chart, and a table unless the chart is hidden', () => {

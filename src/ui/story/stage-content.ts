@@ -14,6 +14,7 @@ import { txnStripHeightOf } from '../state/txn-strip.ts';
 import type { StoryViewContents } from '../state/story-view-contents.ts';
 import { lessonIfOpen } from '../state/lesson.ts';
 import { paneHighlightedByLesson } from '../state/highlighted-pane.ts';
+import { viewChoicesOf } from './view-choices.ts';
 
 export const CHART_METRIC_BY_DESIGN: Readonly<Record<PublishedDesignId, ChartId>> = {
   'rawkv-cdc': 'latency',
@@ -43,7 +44,8 @@ export function stageContentOptionsOf(
     txnStripH: txnStrip === null ? 0 : txnStripHeightOf(txnStrip, state),
     // The panels for materialized views and for an imported cluster show the view switch above themselves, so the layout needs no row for
     // the switch.
-    hasSwitch: composed.hasSwitch && composed.own !== 'board',
+    switchLabels:
+      composed.hasSwitch && composed.own !== 'board' ? viewChoicesOf(composed).map(({ words }) => words) : [],
     isLost: composed.foldsUpstream,
     hasSubject: shown === 'picture' || shown === 'sorter',
     captures: laneCountOf(composed, (frame ?? scenario.cluster).captures.length),
