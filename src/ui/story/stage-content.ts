@@ -42,10 +42,7 @@ export function stageContentOptionsOf(
     hasLocks: composed.hasLocks,
     hasLedger: composed.hasLedger,
     txnStripH: txnStrip === null ? 0 : txnStripHeightOf(txnStrip, state),
-    // The panels for materialized views and for an imported cluster show the view switch above themselves, so the layout needs no row for
-    // the switch.
-    switchLabels:
-      composed.hasSwitch && composed.own !== 'board' ? viewChoicesOf(composed).map(({ words }) => words) : [],
+    switchLabels: switchLabelsOf(composed),
     isLost: composed.foldsUpstream,
     hasSubject: shown === 'picture' || shown === 'sorter',
     captures: laneCountOf(composed, (frame ?? scenario.cluster).captures.length),
@@ -118,4 +115,11 @@ function isPdTroubled({ processes, recovery, outcome }: Frame): boolean {
         kind === 'pd' && cluster === 'upstream' && (health !== 'up' || blamedProcesses.includes(id)),
     )
   );
+}
+
+/** The panels for materialized views and for an imported cluster show the view switch above themselves, so the layout keeps no row for it. */
+function switchLabelsOf(composed: StoryViewContents): string[] {
+  return composed.hasSwitch && composed.own !== 'board'
+    ? viewChoicesOf(composed).map(({ words }) => words)
+    : [];
 }
