@@ -70,3 +70,20 @@ test('the rows of the stage and the plots of its chart lie inside its height and
     { numRuns: 60 },
   );
 });
+
+test('the view switch is as wide as its labels with their padding', () => {
+  const { azs: zones, stores } = testFrame();
+  const parts = {
+    hasChangefeed: true,
+    captures: 1,
+    hasPd: false,
+    hasSubject: true,
+    openZone: null,
+    only: null,
+  };
+  const widthOf = (...switchLabels: string[]) =>
+    layoutStage({ zones, stores }, { w: 1_376, h: 640 }, false, 1, { ...parts, switchLabels }).viewSwitchW;
+  expect(widthOf()).toBe(0);
+  // Without a browser, each of the 18 letters is 0.55 em of 12.5 px. Each button adds 1.3 em of padding and 4 px.
+  expect(widthOf('Picture', 'Resolved ts')).toBeCloseTo(164.25);
+});
