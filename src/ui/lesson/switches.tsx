@@ -1,5 +1,5 @@
 import { RotateCcw } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { isPressed, buttonLabelsOf, type ExerciseButton } from '../../scenario/library/lessons/switches.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -27,13 +27,6 @@ export function ExerciseSwitches({
   const { able, isBusy } = useAble(switches);
   const hasBegun = useUi(isUserActingInLesson);
   const stopIndex = useUi(({ lesson }) => lesson?.index ?? 0);
-  // Presses are queued, since the effect of a press depends on the previous press.
-  const pressQueue = useRef(Promise.resolve());
-  const press = (each: ExerciseButton) => {
-    pressQueue.current = pressQueue.current.then(async () =>
-      (await canPressLessonSwitch(page, each)) ? pressLessonSwitch(page.controller, each) : undefined,
-    );
-  };
   return (
     <fieldset className="lesson-options lesson-switches" aria-label={say.lesson.yourTurn} aria-busy={isBusy}>
       {switches.map((each, index) => {
@@ -49,7 +42,7 @@ export function ExerciseSwitches({
             data-other-label={other}
             aria-pressed={'replays' in each ? pressedStates[index] : undefined}
             aria-disabled={able[index] === false}
-            onClick={() => press(each)}
+            onClick={() => void pressLessonSwitch(page.controller, each)}
           >
             {label}
           </button>

@@ -340,25 +340,50 @@ export class Controller {
     click: UserActionOptions = { keeps: 'script', continues: 'never' },
     gesture?: object,
   ): Promise<Result<true, RefusalReason>> {
-    const actionPromise = this.turns.take(async (): Promise<Result<true, RefusalReason>> => {
-      const { history, lesson } = this.store.getState();
-      if (history === null) return fail(say.errors.notReady);
-      const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : click.keeps;
-      const actionResult = await this.engine.act(action, { ...click, keeps, clicks: history.present.clicks });
-      if (this.store.getState().history !== history) return fail(say.errors.notReady);
-      if (!actionResult.ok) return this.refuse(actionResult.error);
-      // Pressing a switch in a lesson's exercise drops the later commands on purpose, so the page need not report that.
-      const isRewriteIntended = gesture !== undefined && gesture === lesson?.press;
-      const document = { ...history.present.document, commands: actionResult.value.commands };
-      const ended =
-        keeps === 'nothing' ? builtInScriptPaths(history.present, this.store.getState().original) : [];
-      const edit = { document, names: isRewriteIntended ? ['commands'] : ended, gesture };
-      this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment) });
-      this.showCommands(actionResult.value);
-      return ok(true);
+    return orStopped(await this.queueActions(() => this.carryOut(action, click, gesture)));
+  }
+
+  /**
+   * Carries out the actions that `plan` returns, all at one moment. `plan` is called once the earlier requests are over, so it sees their
+   * effects, and later requests wait for it.
+   */
+  async actOnPlan(
+    plan: (engine: EngineCalls) => Promise<readonly Action[]>,
+    click: UserActionOptions,
+    gesture: object,
+  ): Promise<void> {
+    await this.queueActions(async () => {
+      for (const action of await plan(this.engine)) await this.carryOut(action, click, gesture);
     });
+  }
+
+  /** Queues a request that adds commands to the document. Later edits and links wait for it, since only then is it in the history. */
+  private queueActions<T>(request: () => Promise<T>): Promise<T | null> {
+    const resultPromise = this.turns.take(request);
     this.recorded = this.turns.settled();
-    return orStopped(await actionPromise);
+    return resultPromise;
+  }
+
+  private async carryOut(
+    action: Action,
+    click: UserActionOptions,
+    gesture: object | undefined,
+  ): Promise<Result<true, RefusalReason>> {
+    const { history, lesson } = this.store.getState();
+    if (history === null) return fail(say.errors.notReady);
+    const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : click.keeps;
+    const actionResult = await this.engine.act(action, { ...click, keeps, clicks: history.present.clicks });
+    if (this.store.getState().history !== history) return fail(say.errors.notReady);
+    if (!actionResult.ok) return this.refuse(actionResult.error);
+    // Pressing a switch in a lesson's exercise drops the later commands on purpose, so the page need not report that.
+    const isRewriteIntended = gesture !== undefined && gesture === lesson?.press;
+    const document = { ...history.present.document, commands: actionResult.value.commands };
+    const ended =
+      keeps === 'nothing' ? builtInScriptPaths(history.present, this.store.getState().original) : [];
+    const edit = { document, names: isRewriteIntended ? ['commands'] : ended, gesture };
+    this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment) });
+    this.showCommands(actionResult.value);
+    return ok(true);
   }
 
   /** Changes the document as `plan` says, which is called once all earlier changes are recorded. If the edit is refused, nothing changes. */

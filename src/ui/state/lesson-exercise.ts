@@ -1,3 +1,4 @@
+import type { Action } from '../../model/command.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ExerciseFeedback } from '../../scenario/library/lessons/answer.ts';
 import {
@@ -7,6 +8,7 @@ import {
   type ExerciseButton,
 } from '../../scenario/library/lessons/switches.ts';
 import { isScenePicture } from '../../scenario/pictures/catalog.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
 import { setCommands } from './command-edits.ts';
 import type { Controller } from './controller.ts';
 import {
@@ -18,7 +20,7 @@ import {
 } from './lesson.ts';
 import type { Page } from './page.ts';
 import { pictureOnScreen } from './picture-on-screen.ts';
-import { crashOf, type UiState } from './store.ts';
+import { isRunReady, type UiState } from './store.ts';
 
 /**
  * A lesson's interactive part ("Your turn") pauses this much simulated time after the last press of a switch, so that a forgotten tab does
@@ -38,36 +40,50 @@ export function currentExerciseFeedback(state: UiState): ExerciseFeedback | null
 }
 
 export async function canPressLessonSwitch({ engine, store }: Page, each: ExerciseButton): Promise<boolean> {
-  const { frame, commands } = store.getState();
-  if (frame === null || crashOf(store.getState()) !== null) return false;
-  if ('replays' in each) return true;
-  const actions = actionsOfButtonPress(each, frame, commands);
-  return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);
+  const state = store.getState();
+  if ('replays' in each) return isRunReady(state);
+  return (await possibleActionsOf(each, engine, state)).length > 0;
 }
 
-/** Issues the commands of a lesson's "Your turn" switch in place of the later scripted ones, and plays on. The controller reports a refusal. */
+/** Returns the actions that a press of a lesson's switch would carry out now; none if any of them is impossible. */
+async function possibleActionsOf(
+  each: Parameters<typeof actionsOfButtonPress>[0],
+  engine: EngineCalls,
+  state: UiState,
+): Promise<readonly Action[]> {
+  if (state.frame === null || !isRunReady(state)) return [];
+  const actions = actionsOfButtonPress(each, state.frame, state.commands);
+  return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null) ? actions : [];
+}
+
+/**
+ * Issues the commands of a lesson's "Your turn" switch in place of the later scripted ones, and plays on. A switch that cannot act does
+ * nothing. The press joins the controller's queue at once, so that nothing that the user does next can overtake it.
+ */
 export async function pressLessonSwitch(controller: Controller, pressed: ExerciseButton): Promise<void> {
-  const { store } = controller;
-  const { frame, commands } = store.getState();
+  const { store } = controller.run;
   const lesson = lessonIfOpen(store.getState());
   const stop = lesson?.move === null ? timedLessonStopsOf(lesson)[lesson.index] : undefined;
-  if (lesson === null || frame === null || stop?.switches?.includes(pressed) !== true) return;
+  if (lesson === null || !isRunReady(store.getState()) || stop?.switches?.includes(pressed) !== true) return;
   const pressToken = {};
   const isCurrentPress = () => lessonIfOpen(store.getState())?.press === pressToken;
-  updateLessonState(store, { press: pressToken });
-  // Queue all requests at once, so that they take effect at the same moment.
-  const queuedRequests = Promise.all(
-    'replays' in pressed
-      ? [
-          controller.seek(stop.at),
-          setCommands(controller, replayedCommands(pressed, lesson.run.commands, stop.at)),
-        ]
-      : actionsOfButtonPress(pressed, frame, commands).map((action) =>
-          controller.act(action, { keeps: 'nothing', continues: 'always' }, pressToken),
-        ),
-  );
-  controller.play();
-  await queuedRequests;
+  if ('replays' in pressed) {
+    updateLessonState(store, { press: pressToken });
+    const commands = replayedCommands(pressed, lesson.run.commands, stop.at);
+    await Promise.all([controller.playFrom(stop.at), setCommands(controller, commands)]);
+  } else {
+    const plan = async (engine: EngineCalls) => {
+      const actions = await possibleActionsOf(pressed, engine, store.getState());
+      const openLesson = lessonIfOpen(store.getState());
+      // Start again, Back and Continue restore the run, so a press that came before them is not needed any more.
+      const isSuperseded = store.signal.aborted || (openLesson !== null && openLesson.move !== null);
+      if (actions.length === 0 || isSuperseded) return [];
+      if (openLesson !== null) updateLessonState(store, { press: pressToken });
+      controller.play();
+      return actions;
+    };
+    await controller.actOnPlan(plan, { keeps: 'nothing', continues: 'always' }, pressToken);
+  }
   if (!isCurrentPress()) return;
   // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
   if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isCurrentPress);
