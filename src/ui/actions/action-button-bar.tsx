@@ -1,10 +1,11 @@
 import { ChevronDown } from 'lucide-react';
-import { memo, Suspense, useRef, useState } from 'react';
+import { memo, Suspense, useState } from 'react';
 import type { RegionRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
+import { GestureQueue } from '../state/gesture-queue.ts';
 import { runActionButtonVerb } from './action-button-verbs.ts';
 import { ACTION_BUTTON_ICONS } from './action-button-icons.tsx';
 import { isButtonDisabled, actionButtonLabel, DEFAULT_ACTION_VERB_IDS } from '../narration/verbs.ts';
@@ -31,10 +32,10 @@ export function ActionButtonBar({
 }) {
   const { controller, store } = usePage();
   // Clicks are queued, so that each sees the effect of the previous one.
-  const clickQueue = useRef(Promise.resolve());
+  const [clicks] = useState(() => new GestureQueue(controller));
   const runVerb = ({ id }: ActionButtonVerb) => {
     onPreview(null);
-    clickQueue.current = clickQueue.current.then(() => runActionButtonVerb(controller, id));
+    void clicks.add(() => runActionButtonVerb(controller, id));
   };
   const { selection } = store.getState();
   const leader =

@@ -166,6 +166,7 @@ async function takeHere(controller: Controller, id: ActionButtonVerbId, gesture?
   const latestCommand = commands.findLast(({ at }) => at <= cursor + RECOVERY_DELAY_US);
   if (action.do === 'recover' && latestCommand?.do === 'disaster' && latestCommand.at === cursor)
     await controller.seekBy(RECOVERY_DELAY_US);
+  if (store.signal.aborted) return;
   // Record the click now, so that the story's sentence mentions it at once, however busy the worker is.
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')

@@ -1,4 +1,5 @@
 import { isFullScreen } from '../base/full-screen.ts';
+import { GestureQueue } from '../state/gesture-queue.ts';
 import { showBrokenRule } from '../state/navigate.ts';
 import { goToCaption, playToCaption } from '../state/next-caption.ts';
 import type { Page } from '../state/page.ts';
@@ -20,18 +21,18 @@ export function installPresenterKeys({ store, controller }: Page): () => void {
   const unblank = () => blankOverlay.remove();
   blankOverlay.addEventListener('click', unblank);
 
-  // Finding the next caption takes several seeks, so key presses are queued on this promise.
-  let navigationQueue = Promise.resolve();
+  // Finding the next caption takes several seeks, so key presses are queued.
+  const presses = new GestureQueue(controller);
   let isPlayingOn = false;
-  const turnPage = (by: 1 | -1) => {
+  const turnPage = async (by: 1 | -1) => {
     // If the key is pressed during playback, jump to the next caption at once, as a slide show would.
     const plays = by === 1 && !isPlayingOn;
     if (isPlayingOn) controller.pause();
     isPlayingOn = plays;
-    navigationQueue = navigationQueue.then(async () => {
-      await (plays ? playToCaption(controller, () => isPlayingOn) : goToCaption(controller, by));
-      if (plays) isPlayingOn = false;
-    });
+    await presses.add(() =>
+      plays ? playToCaption(controller, () => isPlayingOn) : goToCaption(controller, by),
+    );
+    if (plays) isPlayingOn = false;
   };
 
   const handleKeyDown = (event: KeyboardEvent) => {
@@ -49,7 +50,7 @@ export function installPresenterKeys({ store, controller }: Page): () => void {
       document.body.append(blankOverlay);
     } else if (brokenRuleOf(screen) !== null) showBrokenRule(store, null);
     else if (tradeOff !== null) turnCurve(tradeOff, direction);
-    else turnPage(direction);
+    else void turnPage(direction);
   };
   window.addEventListener('keydown', handleKeyDown, { capture: true });
   document.addEventListener('fullscreenchange', unblank);

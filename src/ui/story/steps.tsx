@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { memo, useRef } from 'react';
+import { memo, useRef, useState } from 'react';
 import { firstTrueKey } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
@@ -10,6 +10,7 @@ import type { ProtocolStep } from '../narration/command-data.ts';
 import { stripMarkup } from '../narration/markup.ts';
 import { authoredCaptionsSoFar } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
+import { GestureQueue } from '../state/gesture-queue.ts';
 import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
 import { stepDetailsThatFit } from './step-details.ts';
@@ -118,10 +119,8 @@ export function ProtocolStepsNav({
 export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
   // Finding the next sentence of the narration takes several seeks, so a second click waits for the first to finish.
-  const navigationQueue = useRef(Promise.resolve());
-  const goToAdjacentStep = (direction: 1 | -1) => {
-    navigationQueue.current = navigationQueue.current.then(() => jumpToCaption(controller, direction));
-  };
+  const [clicks] = useState(() => new GestureQueue(controller));
+  const goToAdjacentStep = (direction: 1 | -1) => void clicks.add(() => jumpToCaption(controller, direction));
   return (
     <span className="story-turn" data-repeats="">
       <button

@@ -1,0 +1,100 @@
+import { expect, test, vi } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { stepHref } from '../../src/scenario/library/paths.ts';
+import { runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
+import { GestureQueue } from '../../src/ui/state/gesture-queue.ts';
+import { pressLessonSwitch } from '../../src/ui/state/lesson-exercise.ts';
+import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
+import { exitLessonToFullView, isRunUnchanged, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
+import { yourTurnOf } from '../stories/your-turn.ts';
+import { openTab } from './tab.ts';
+
+/** What happens to a click that is still waiting for the engine when the user clicks something else. */
+
+/** Opens the exercise that has a kill switch for each of five stores. */
+async function openExercise() {
+  const turn = yourTurnOf('follower-replication');
+  const tab = await openTab(`${stepHref(turn)}?stop=${turn.stop}`);
+  await vi.waitUntil(() => tab.state.lesson?.move === null, { timeout: 60_000 });
+  const lesson = must(tab.state.lesson, 'a lesson');
+  const switches = timedLessonStopsOf(lesson)[lesson.index]?.switches ?? [];
+  return {
+    tab,
+    startAgain: () => goToLessonStop(tab.controller, lesson.index),
+    expectRestored: () => {
+      expect(tab.state.lesson).toMatchObject({ isOpen: true, index: lesson.index, move: null, press: null });
+      expect(isRunUnchanged(lesson.run, tab.state)).toBe(true);
+      expect(tab.state.playing).toBe(false);
+    },
+    press: (store: number) => pressLessonSwitch(tab.controller, must(switches[store - 1], 'a switch')),
+    downStores: () => tab.state.frame?.stores.filter(({ health }) => health === 'down').map(({ id }) => id),
+  };
+}
+
+test('each press of a switch sees the effect of the press before it', async () => {
+  const { press, downStores } = await openExercise();
+  await Promise.all([2, 3, 2].map(press));
+  expect(downStores()).toEqual([3]);
+});
+
+test('presses that are waiting take effect after the user has left the lesson, and before the page is idle', async () => {
+  const { tab, press, downStores } = await openExercise();
+  for (const store of [5, 2, 3, 4]) void press(store);
+  exitLessonToFullView(tab.store);
+  await tab.controller.idle();
+  expect(downStores()).toEqual([2, 3, 4, 5]);
+  expect(tab.state.lesson).toMatchObject({ isOpen: false, press: null });
+});
+
+test('a link includes the presses that are waiting', async () => {
+  const { tab, press } = await openExercise();
+  for (const store of [2, 3]) void press(store);
+  const opened = await openTab(await tab.link());
+  expect(opened.state.commands.slice(-2)).toMatchObject([
+    { do: 'kill', process: 'store-2' },
+    { do: 'kill', process: 'store-3' },
+  ]);
+});
+
+test('Undo takes back the last press, even if that is still waiting', async () => {
+  const { tab, press, downStores } = await openExercise();
+  for (const store of [2, 3]) void press(store);
+  await tab.undo();
+  expect(downStores()).toEqual([2]);
+});
+
+test('Start again drops the presses that are waiting', async () => {
+  const { press, startAgain, expectRestored } = await openExercise();
+  await press(1);
+  await Promise.all([press(2), press(3), startAgain()]);
+  expectRestored();
+});
+
+test('Start again stays in the lesson while the engine is carrying out a press', async () => {
+  const { tab, press, startAgain, expectRestored } = await openExercise();
+  await press(1);
+  const startedAgain = Promise.withResolvers<void>();
+  const act = tab.worker.act.bind(tab.worker);
+  vi.spyOn(tab.worker, 'act').mockImplementationOnce((...args) => {
+    startedAgain.resolve(startAgain());
+    return act(...args);
+  });
+  await Promise.all([press(2), startedAgain.promise]);
+  expectRestored();
+});
+
+test('a click that is waiting does not act on the scenario that is opened next', async () => {
+  const script = (await openTab('#/first-light')).state.commands;
+  const tab = await openTab('#/healthy-cluster?t=1s');
+  const clicks = new GestureQueue(tab.controller);
+  const split = () => clicks.add(() => runActionButtonVerb(tab.controller, 'split'));
+  // The first gesture lasts until the other scenario is open, as an interrupted seek does.
+  void clicks.add(async () => {
+    tab.browser.history.pushState(null, '', '#/first-light?t=1s');
+    await tab.opener.openAddress();
+  });
+  await split();
+  expect(tab.state.commands).toEqual(script);
+  await split();
+  expect(tab.state.commands.at(-1)).toMatchObject({ do: 'splitRegion' });
+});
