@@ -6,6 +6,7 @@ import {
   replayedCommands,
   commandsUpTo,
   type ExerciseButton,
+  type ToggleOrPushButton,
 } from '../../scenario/library/lessons/switches.ts';
 import { isScenePicture } from '../../scenario/pictures/catalog.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
@@ -39,7 +40,10 @@ export function currentExerciseFeedback(state: UiState): ExerciseFeedback | null
   return lessonStopForText(lesson)?.answers?.of(shown, commandsUpTo(shown.at, commands), records) ?? null;
 }
 
-export async function canPressLessonSwitch({ engine, store }: Page, each: ExerciseButton): Promise<boolean> {
+export async function canPressLessonSwitch(
+  { engine, store }: Pick<Page, 'engine' | 'store'>,
+  each: ExerciseButton,
+): Promise<boolean> {
   const state = store.getState();
   if ('replays' in each) return isRunReady(state);
   return (await possibleActionsOf(each, engine, state)).length > 0;
@@ -47,7 +51,7 @@ export async function canPressLessonSwitch({ engine, store }: Page, each: Exerci
 
 /** Returns the actions that a press of a lesson's switch would carry out now; none if any of them is impossible. */
 async function possibleActionsOf(
-  each: Parameters<typeof actionsOfButtonPress>[0],
+  each: ToggleOrPushButton,
   engine: EngineCalls,
   state: UiState,
 ): Promise<readonly Action[]> {
@@ -58,7 +62,7 @@ async function possibleActionsOf(
 
 /**
  * Issues the commands of a lesson's "Your turn" switch in place of the later scripted ones, and plays on. A switch that cannot act does
- * nothing. The press joins the controller's queue at once, so that nothing that the user does next can overtake it.
+ * nothing.
  */
 export async function pressLessonSwitch(controller: Controller, pressed: ExerciseButton): Promise<void> {
   const { store } = controller.run;
@@ -71,24 +75,31 @@ export async function pressLessonSwitch(controller: Controller, pressed: Exercis
     updateLessonState(store, { press: pressToken });
     const commands = replayedCommands(pressed, lesson.run.commands, stop.at);
     await Promise.all([controller.playFrom(stop.at), setCommands(controller, commands)]);
-  } else {
-    const plan = async (engine: EngineCalls) => {
-      const actions = await possibleActionsOf(pressed, engine, store.getState());
-      const openLesson = lessonIfOpen(store.getState());
-      // Start again, Back and Continue restore the run, so a press that came before them is not needed any more.
-      const isSuperseded = store.signal.aborted || (openLesson !== null && openLesson.move !== null);
-      if (actions.length === 0 || isSuperseded) return [];
-      if (openLesson !== null) updateLessonState(store, { press: pressToken });
-      controller.play();
-      return actions;
-    };
-    await controller.actOnPlan(plan, { keeps: 'nothing', continues: 'always' }, pressToken);
-  }
+  } else await queuePress(controller, pressed, pressToken);
   if (!isCurrentPress()) return;
   // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
   if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isCurrentPress);
   controller.pause();
   updateLessonState(store, { press: null });
+}
+
+/**
+ * Puts a press into the controller's queue at once, so that Undo, a link or leaving the lesson cannot overtake it. Its actions are chosen
+ * only when its turn comes, since they depend on the presses before it.
+ */
+function queuePress(controller: Controller, pressed: ToggleOrPushButton, pressToken: object): Promise<void> {
+  const { store } = controller.run;
+  const plan = async (engine: EngineCalls) => {
+    const actions = await possibleActionsOf(pressed, engine, store.getState());
+    const lesson = lessonIfOpen(store.getState());
+    // Moving to a stop, as Start again does, restores the lesson's run, so an earlier press is no longer needed.
+    const isSuperseded = store.signal.aborted || (lesson !== null && lesson.move !== null);
+    if (actions.length === 0 || isSuperseded) return [];
+    if (lesson !== null) updateLessonState(store, { press: pressToken });
+    controller.play();
+    return actions;
+  };
+  return controller.actOnPlan(plan, { keeps: 'nothing', continues: 'always' }, pressToken);
 }
 
 /**

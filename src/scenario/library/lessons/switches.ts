@@ -10,6 +10,9 @@ type Commands = readonly ScenarioCommand[];
 /** A button in the interactive part of a lesson ("Your turn"). Its label says what the next press does. */
 export type ExerciseButton = { readonly label: string } & (Toggle | Push | Replay);
 
+/** A lesson's button that acts at the playhead, instead of replaying the run. */
+export type ToggleOrPushButton = Exclude<ExerciseButton, Replay>;
+
 /** A button that stays pressed until it is pressed again. */
 interface Toggle {
   /** The button's label while it is pressed. */
@@ -62,7 +65,7 @@ export function isPressed(each: ExerciseButton, commands: Commands, now: SimTime
 }
 
 export function actionsOfButtonPress(
-  each: Exclude<ExerciseButton, Replay>,
+  each: ToggleOrPushButton,
   frame: Frame,
   commands: Commands,
 ): readonly Action[] {
