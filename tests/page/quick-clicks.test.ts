@@ -1,9 +1,12 @@
 import { expect, test, vi } from 'vitest';
 import { must } from '../../src/base/assert.ts';
+import { US_PER_S } from '../../src/model/time.ts';
+import { isPressed } from '../../src/scenario/library/lessons/switches.ts';
+import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
 import { stepHref } from '../../src/scenario/library/paths.ts';
 import { runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
 import { GestureQueue } from '../../src/ui/state/gesture-queue.ts';
-import { pressLessonSwitch } from '../../src/ui/state/lesson-exercise.ts';
+import { canPressLessonSwitch, pressLessonSwitch } from '../../src/ui/state/lesson-exercise.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView, isRunUnchanged, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { yourTurnOf } from '../stories/your-turn.ts';
@@ -11,9 +14,9 @@ import { openTab } from './tab.ts';
 
 /** What happens to a click that is still waiting for the engine when the user clicks something else. */
 
-/** Opens the exercise that has a kill switch for each of five stores. */
-async function openExercise() {
-  const turn = yourTurnOf('follower-replication');
+/** Opens a design's exercise. The default one has a kill switch for each of five stores. `press` counts the switches from 1. */
+async function openExercise(design: PublishedDesignId = 'follower-replication') {
+  const turn = yourTurnOf(design);
   const tab = await openTab(`${stepHref(turn)}?stop=${turn.stop}`);
   await vi.waitUntil(() => tab.state.lesson?.move === null, { timeout: 60_000 });
   const lesson = must(tab.state.lesson, 'a lesson');
@@ -26,7 +29,8 @@ async function openExercise() {
       expect(isRunUnchanged(lesson.run, tab.state)).toBe(true);
       expect(tab.state.playing).toBe(false);
     },
-    press: (store: number) => pressLessonSwitch(tab.controller, must(switches[store - 1], 'a switch')),
+    switches,
+    press: (nth: number) => pressLessonSwitch(tab.controller, must(switches[nth - 1], 'a switch')),
     downStores: () => tab.state.frame?.stores.filter(({ health }) => health === 'down').map(({ id }) => id),
   };
 }
@@ -80,6 +84,32 @@ test('Start again stays in the lesson while the engine is carrying out a press',
     return act(...args);
   });
   await Promise.all([press(2), startedAgain.promise]);
+  expectRestored();
+});
+
+test('a switch that cannot act is disabled, and pressing it leaves the run paused and unchanged', async () => {
+  const { tab, switches, press } = await openExercise('rawkv-cdc');
+  const index = switches.findIndex(({ label }) => label.startsWith('Split'));
+  const canSplit = () => canPressLessonSwitch(tab, must(switches[index], 'Split'));
+  expect(await canSplit()).toBe(true);
+  await press(index + 1);
+  await tab.controller.seekBy(US_PER_S);
+  tab.controller.pause();
+  const { commands, lesson } = tab.state;
+  expect(await canSplit()).toBe(false);
+  await press(index + 1);
+  expect(tab.state).toMatchObject({ commands, playing: false, toasts: [] });
+  expect(tab.state.lesson?.press).toBe(lesson?.press);
+});
+
+test('of two switches that replay the run, the later wins, and Start again takes both back', async () => {
+  const { tab, switches, press, startAgain, expectRestored } = await openExercise('undo');
+  expect(await canPressLessonSwitch(tab, must(switches[0], 'a switch'))).toBe(true);
+  await Promise.all([press(1), press(2)]);
+  const pressed = switches.map((each) => isPressed(each, tab.state.commands, tab.state.cursor));
+  expect(pressed.slice(0, 2)).toEqual([false, true]);
+  expect(tab.state).toMatchObject({ playing: true, lesson: { isOpen: true } });
+  await Promise.all([press(1), startAgain()]);
   expectRestored();
 });
 
