@@ -68,10 +68,26 @@ test('Undo takes back the last press, even if that is still waiting', async () =
 });
 
 test('Start again drops the presses that are waiting', async () => {
-  const { press, startAgain, expectRestored } = await openExercise();
+  const { tab, press, startAgain, expectRestored } = await openExercise();
   await press(1);
+  const act = vi.spyOn(tab.worker, 'act');
   await Promise.all([press(2), press(3), startAgain()]);
+  expect(act).not.toHaveBeenCalled();
   expectRestored();
+});
+
+test('a switch does nothing while the lesson moves to a stop', async () => {
+  const { press, startAgain, expectRestored } = await openExercise('undo');
+  await Promise.all([startAgain(), press(1)]);
+  expectRestored();
+});
+
+test('a press that is waiting does not start playback after its run is closed', async () => {
+  const { tab, press } = await openExercise();
+  const pressed = press(1);
+  tab.controller.close();
+  await pressed;
+  expect(tab.state.playing).toBe(false);
 });
 
 test('Start again stays in the lesson while the engine is carrying out a press', async () => {
