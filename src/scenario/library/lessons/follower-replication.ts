@@ -27,7 +27,8 @@ const AGENT_FEEDBACK = defineFeedback(
     if (downStoreCount > runningStores.length)
       return { kind: 'no-majority', figures: { down: downStoreCount }, points: 'relay:down' };
     const leader = runningStores.find(({ id }) => id === region?.leader);
-    if (leader === undefined) return { kind: 'electing', points: 'relay:up', rate: 0.3 };
+    // The election takes about a second, and its sentence takes five to read.
+    if (leader === undefined) return { kind: 'electing', points: 'relay:up', rate: 0.18 };
     const storesWithZonePeer = runningStores.filter(
       ({ id, az }) => az !== leader.az && runningStores.some((other) => other.az === az && other.id !== id),
     );

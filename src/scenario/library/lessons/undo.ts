@@ -33,7 +33,7 @@ const LOSS_FEEDBACK = defineFeedback(
     if (recovery === null) return null;
     const lostAt = recovery.disasterAtMs / 1_000;
     if (recovery.rtoMs === null)
-      return { kind: 'lost', figures: { at: lostAt }, points: 'histories:at-risk', rate: 0.25 };
+      return { kind: 'lost', figures: { at: lostAt }, points: 'histories:at-risk', rate: 0.21 };
     const recoveryPointS = (recovery.disasterAtMs - recovery.rpoMs) / 1_000;
     const next = recoveryPointS + SYNCPOINT_EVERY_S;
     const texts = {
