@@ -1,6 +1,6 @@
 # The headless runner, for the Job that `raftide sweep … --print kubernetes` prints (docs/guides/sweeps.md):
 #
-#     podman build -t raftide:0.12.0 .        or        docker build -f Containerfile -t raftide:0.12.0 .
+#     podman build -t raftide:0.13.0 .        or        docker build -f Containerfile -t raftide:0.13.0 .
 FROM node:26-bookworm-slim AS build
 WORKDIR /source
 COPY package.json package-lock.json tsconfig*.json ./

@@ -1,5 +1,5 @@
 /** The version of Raftide, as in package.json. docs/internals/releasing.md says how to make a release. */
-export const VERSION = '0.12.0';
+export const VERSION = '0.13.0';
 
 /** The digest of the recorded runs of the built-in scenarios. `engine/golden/release.test.ts` prints the new one when they change. */
 export const GOLDEN_DIGEST = 'f714f368';
