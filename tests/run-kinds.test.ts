@@ -27,7 +27,7 @@ const TYPICAL: Record<RunKindName, (event: TraceEvent) => boolean> = {
 test.each(RUN_KINDS)('$name has what is typical of it while it is busy', ({ name, scenario, busy }) => {
   const engine = engineOf(scenario, false);
   let isSeen = false;
-  engine.onRecord = ({ event }) => void (isSeen ||= TYPICAL[name](event));
+  engine.observe({ onRecord: ({ event }) => void (isSeen ||= TYPICAL[name](event)) });
   while (!isSeen && engine.at < busy.to && !engine.ended) engine.advance(engine.at + 100_000);
   expect(isSeen).toBe(true);
 });

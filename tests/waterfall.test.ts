@@ -32,7 +32,7 @@ function open(story: string | ScenarioDoc, seed?: number) {
   );
   if (!built.ok) throw new Error(built.error);
   const records: TraceRecord[] = [];
-  built.value.onRecord = (record) => records.push(record);
+  built.value.observe({ onRecord: (record) => records.push(record) });
   return { core: built.value, records };
 }
 

@@ -15,7 +15,7 @@ export type HeadlessEngine = Pick<
   | 'at'
   | 'ended'
   | 'refusals'
-  | 'onRecord'
+  | 'observe'
   | 'advance'
   | 'marks'
   | 'inspect'

@@ -149,14 +149,16 @@ test('load falls on the Regions as their flow does', () => {
   const imported = clusterFromTexts(examplePdCtlOutput());
   const engine = started(imported);
   const counts = new Map<string, number>();
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'client.invoked')
-      addCount(
-        counts,
-        `${event.op} ${engine.doc.cluster.splitKeys.filter((key) => key <= event.key).length}`,
-        1,
-      );
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'client.invoked')
+        addCount(
+          counts,
+          `${event.op} ${engine.doc.cluster.splitKeys.filter((key) => key <= event.key).length}`,
+          1,
+        );
+    },
+  });
   engine.advance(6 * US_PER_S);
   const all = sum([...counts.values()], Number);
   for (const [i, { written, read }] of imported.regions.entries()) {

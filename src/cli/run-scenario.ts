@@ -50,7 +50,7 @@ export async function runScenario(
   const engineResult = deps.createEngine(scenario, { history: false, checks: options.checks });
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
-  if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
+  if (options.onRecord !== undefined) engine.observe({ onRecord: options.onRecord });
   options.atStart?.(engine);
   const userCommands = options.allowsRefusals === true ? new Set<string>() : userCommandTexts(scenario);
   const progress = new ProgressLine(io, options.progress);

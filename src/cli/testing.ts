@@ -1,7 +1,8 @@
 import { AssertionError } from '../base/assert.ts';
+import { ObserverList } from '../base/observer-list.ts';
 import { fail, ok } from '../base/result.ts';
 import { CHECKS } from '../checks/index.ts';
-import type { Refusal } from '../engine/api.ts';
+import type { EngineObserver, Refusal } from '../engine/api.ts';
 import { createEngine, differencesBetweenRuns } from '../engine/index.ts';
 import type { Report } from '../model/report.ts';
 import { NO_REPLICATION, outcomeWith } from '../model/testing.ts';
@@ -20,7 +21,7 @@ class FakeEngine implements HeadlessEngine {
   at = 0;
   ended = false;
   refusals: Refusal[] = [];
-  onRecord: ((record: TraceRecord) => void) | null = null;
+  private readonly observers = new ObserverList<EngineObserver>({ onRecord: [], onSometimes: [] });
   private n = 0;
 
   constructor(
@@ -32,10 +33,18 @@ class FakeEngine implements HeadlessEngine {
     },
   ) {}
 
+  observe(observer: EngineObserver): () => void {
+    return this.observers.add(observer);
+  }
+
+  private trace(record: TraceRecord): void {
+    for (const each of this.observers.having.onRecord) each.onRecord(record);
+  }
+
   advance(until: number): { at: number; ended: boolean; handled: number } {
     if (this.script.throws === true) throw new AssertionError('a promise was broken');
     this.at = Math.min(until, this.at + 1_000_000);
-    this.onRecord?.({
+    this.trace({
       n: this.n,
       at: this.at,
       by: 'store-1',
@@ -43,7 +52,7 @@ class FakeEngine implements HeadlessEngine {
       cause: 0,
       event: { kind: 'raft.log-compacted', region: 1, store: 1, index: this.n++ },
     });
-    this.onRecord?.({
+    this.trace({
       n: this.n,
       at: this.at,
       by: '',

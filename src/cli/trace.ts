@@ -123,7 +123,7 @@ async function clientHistory(
     ...how,
     atStart: (engine) => {
       const history = engine.clientHistory();
-      engine.onRecord = (each) => history.observe(each);
+      engine.observe({ onRecord: (each) => history.observe(each) });
       lines = () => history.lines();
     },
   });

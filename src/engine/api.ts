@@ -102,6 +102,14 @@ export interface TraceWindow {
   readonly oldestKept: number;
 }
 
+/** What an observer of an engine can be told. It must not call the engine. */
+export interface EngineObserver {
+  /** Called with each new record in order, for example to write the trace to a file. */
+  onRecord?(record: TraceRecord): void;
+  /** Called each time a coverage point ("sometimes") is reached. */
+  readonly onSometimes?: CoverageListener;
+}
+
 /**
  * One run of one scenario. The same document always gives the same trace, however the calls are batched, and queries never change
  * it. An `AssertionError` means a bug in Raftide, such as a replay that differs, or a call that needs `history` without it.
@@ -144,16 +152,9 @@ export interface Engine {
   readonly fingerprint: string;
   readonly refusals: readonly Refusal[];
   readonly violations: readonly Violation[];
-  /**
-   * Called with each new record in order, for example to write the trace to a file. It is not called for replayed records, and
-   * must not call the engine.
-   */
-  onRecord: ((record: TraceRecord) => void) | null;
-  /**
-   * Called each time a coverage point ("sometimes") is reached. Like `onRecord`, it is not called during a replay and must not call the
-   * engine.
-   */
-  onSometimes: CoverageListener | null;
+
+  /** Adds an observer, and returns a function that removes it. It stays across seeks, and is not told what a replay repeats. */
+  observe(observer: EngineObserver): () => void;
 
   /**
    * Runs to `until` or to the end of the run, handling at most `itemsMax` queue items (unlimited by default). Call it again until `at`

@@ -1,4 +1,5 @@
 import { assert, AssertionError, must } from '../base/assert.ts';
+import { ObserverList } from '../base/observer-list.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { Violation } from '../checks/index.ts';
@@ -17,7 +18,6 @@ import type {
   RaftMessageRow,
 } from '../model/journal.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
-import type { CoverageListener } from '../model/coverage-points.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTimeDiagramData } from '../model/spacetime.ts';
 import type { RunRangeSummary } from '../model/summary.ts';
@@ -30,11 +30,18 @@ import {
   lastCommandAt,
   interactiveEndTime,
 } from '../scenario/document/continuation.ts';
-import { slowWriteThresholdUs } from '../scenario/document/distances.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { firstDifferingTime, sortCommands } from '../scenario/document/commands.ts';
 import { withAlternatives } from './actions/alternatives.ts';
-import type { AdvanceResult, Caption, Engine, EngineOptions, Refusal, TraceWindow } from './api.ts';
+import type {
+  AdvanceResult,
+  Caption,
+  Engine,
+  EngineObserver,
+  EngineOptions,
+  Refusal,
+  TraceWindow,
+} from './api.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import { hasReadWorkloads, hasTransactions } from '../scenario/workloads/traits.ts';
@@ -47,7 +54,6 @@ import { NextWriteLookahead } from './experiment/follow-write.ts';
 import { SORTER_TRACE_FILTER, sorterViewOf } from './frames/sorter.ts';
 import { type MessageDisplayOptions, buildSpaceTimeDiagram } from './frames/spacetime.ts';
 import { RecentRaftBatches } from './journal/recent-batches.ts';
-import { WriteAndLagJournal } from './journal/journal.ts';
 import { KEYFRAME_SPACING, SPARSE_KEYFRAME_SPACING, Keyframes } from './history/keyframes.ts';
 import { ReplayCheck } from './history/replay-check.ts';
 import { FingerprintLog } from './history/fingerprint-log.ts';
@@ -55,10 +61,11 @@ import { whySinkIsUnfit } from '../scenario/document/sinks.ts';
 import { whyFaultIsFutile } from './actions/futile.ts';
 import { whyUserActionIsRefused, whyActionIsImpossible } from './actions/index.ts';
 import { resolveProcessRoles } from './actions/roles.ts';
+import { RunRecorder } from './history/run-recorder.ts';
 import { ReplaySelfTest } from './history/replay-self-test.ts';
 import type { RunAnalysis } from './analysis/analysis.ts';
 import { NEVER_IDLE } from './outcome/idle.ts';
-import { readClientMetrics, ReadHistory } from './reads/index.ts';
+import { readClientMetrics } from './reads/index.ts';
 import { withCaptionText } from './run/caption-tracker.ts';
 import type { Run } from './run/run.ts';
 import { regionsWithUnequalReplicas } from './servers/replicas.ts';
@@ -75,7 +82,6 @@ import { summarizeTimeRange, type RunWithMeasurements } from './figures/summary.
 import { findPrepareMergeTime } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
 import { tracksOf } from './tracks/query.ts';
-import { TrackRecorder } from './tracks/recorder.ts';
 import type { LagSampleRef, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
 /** The most queue items that one `step` handles in search of the next message or tick, before it assumes that there is none. */
@@ -86,9 +92,8 @@ interface History {
   readonly replayCheck: ReplayCheck;
   readonly trace: TraceHistory;
   readonly selfTest: ReplaySelfTest;
-  readonly journal: WriteAndLagJournal;
+  readonly recorder: RunRecorder;
   readonly delivered: RecentRaftBatches;
-  readonly tracks: TrackRecorder;
 }
 
 /** Builds the cluster of a document, and returns an engine core at time 0. Fails with a one-line message if the cluster cannot be built. */
@@ -118,8 +123,9 @@ export class EngineCore implements Omit<
   private wordedMarks = new WeakMap<readonly TimeAxisMark[], readonly TimeAxisMark[]>();
   /** The condition that `advanceUntil` is waiting for; null outside that call. */
   private waiting: ConditionWatcher | null = null;
-  onRecord: ((record: TraceRecord) => void) | null = null;
-  onSometimes: CoverageListener | null = null;
+  private readonly observers = new ObserverList<EngineObserver>({ onRecord: [], onSometimes: [] });
+  /** While `redo` recomputes the run, tells which of its records the engine's observers have not seen; null at other times. */
+  private isUnseen: ((record: TraceRecord) => boolean) | null = null;
 
   constructor(
     run: Run,
@@ -141,16 +147,15 @@ export class EngineCore implements Omit<
             ...(hasTransactions(run.scenario) ? [TXN_TIMELINE_KINDS] : []),
           ),
           selfTest: new ReplaySelfTest(),
-          journal: new WriteAndLagJournal(
-            slowWriteThresholdUs(run.scenario),
-            new RunMeter(run),
-            hasReadWorkloads(run.scenario) ? new ReadHistory(run.scenario) : null,
-          ),
+          recorder: new RunRecorder(run, new RunMeter(run)),
           delivered: new RecentRaftBatches(),
-          tracks: new TrackRecorder(),
         }
       : null;
-    this.listen();
+    this.follow(run);
+  }
+
+  observe(observer: EngineObserver): () => void {
+    return this.observers.add(observer);
   }
 
   get doc(): ScenarioDoc {
@@ -453,11 +458,15 @@ export class EngineCore implements Omit<
   }
 
   private get recorded(): RunWithMeasurements {
-    return { run: this.run, meter: this.past.journal.meter, analysis: this.analysisHistory.analysis };
+    return {
+      run: this.run,
+      meter: this.past.recorder.journal.meter,
+      analysis: this.analysisHistory.analysis,
+    };
   }
 
   tracks(query: TracksQuery): Tracks {
-    const { journal, tracks: recorder } = this.past;
+    const { journal, tracks: recorder } = this.past.recorder;
     const { analysis } = this.analysisHistory;
     return tracksOf({ scenario: this.document, recorder, journal, analysis, until: this.newestAt }, query);
   }
@@ -474,19 +483,19 @@ export class EngineCore implements Omit<
   }
 
   journal(from: SimTime, to: SimTime, shownFrom = from): WriteAndLagWindow {
-    return this.past.journal.window(this.run, from, to, shownFrom);
+    return this.past.recorder.journal.window(this.run, from, to, shownFrom);
   }
 
   slowestWrite(from: SimTime, to: SimTime): WriteId | null {
-    return this.past.journal.slowestWrite(from, to);
+    return this.past.recorder.journal.slowestWrite(from, to);
   }
 
   worstLag(from: SimTime, to: SimTime, only: string | null): LagSampleRef | null {
-    return this.past.journal.worstLag(from, to, only);
+    return this.past.recorder.journal.worstLag(from, to, only);
   }
 
   lagWaterfall(lag: LagSampleRef): LagWaterfall | null {
-    return lag.at > this.newestAt ? null : this.past.journal.lagWaterfall(lag);
+    return lag.at > this.newestAt ? null : this.past.recorder.journal.lagWaterfall(lag);
   }
 
   delivered(after: SimTime, preferred: RegionId): readonly RaftMessageRow[] {
@@ -497,7 +506,7 @@ export class EngineCore implements Omit<
     const first = must(this.document.commands[spec.commands[0] ?? -1], 'first command of an experiment');
     const origin = {
       copy: () => this.copyAt(first.at - 1),
-      journal: this.past.journal,
+      journal: this.past.recorder.journal,
       checkTotalsAt: (at: SimTime) => this.analysisHistory.checkTotalsAt(at),
     };
     return new WithAndWithoutExperiment(origin, spec);
@@ -507,7 +516,7 @@ export class EngineCore implements Omit<
     // The write is followed on a copy of the run, which computes ahead in time slices, so that the main run does not wait for it.
     return new NextWriteLookahead(
       this.copyAt(Math.min(from, this.newestAt)),
-      this.past.journal,
+      this.past.recorder.journal,
       from,
       region,
     );
@@ -609,10 +618,11 @@ export class EngineCore implements Omit<
   private restore(at: SimTime): void {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot go back');
-    this.run = history.keyframes.takeBack(this.run, at);
+    const restored = history.keyframes.takeBack(this.run, at);
+    // A run that was restored in place still has its observers.
+    if (restored !== this.run) this.follow(restored);
     history.delivered.clear();
     history.trace.restored(this.run.world.traceLength);
-    this.listen();
   }
 
   /**
@@ -620,16 +630,15 @@ export class EngineCore implements Omit<
    * the run's end but changes nothing that the servers did.
    */
   private redo(from: SimTime, executed: number): void {
-    const { at, newestSometimes, onRecord, options } = this;
+    const { at, newestSometimes, options } = this;
     const { expectsCommands, world } = this.run;
     const traceLength = world.traceLength;
     const hadDrained = this.drained;
     if (this.history === null) {
       const startResult = startRun(this.document, false, options.memoryBytes);
       assert(startResult.ok, 'a cluster that was built before cannot be built again');
-      this.run = startResult.value;
       this.analysisHistory = new AnalysisHistory(this.document, false, options.checks);
-      this.listen();
+      this.follow(startResult.value);
     } else {
       this.restore(from - 1);
       if (from > 0) this.advance(from - 1);
@@ -637,13 +646,13 @@ export class EngineCore implements Omit<
     this.cut();
     this.newestSometimes = newestSometimes;
     this.run.expectsCommands = expectsCommands;
-    this.onRecord = (record) => {
+    this.isUnseen = (record) => {
       const isNew =
         record.at === at && this.run.schedule.executed === executed && record.n >= traceLength - 1;
-      if (isNew || (record.event.kind === 'run.drained' && !hadDrained)) onRecord?.(record);
+      return isNew || (record.event.kind === 'run.drained' && !hadDrained);
     };
     this.advance(at);
-    this.onRecord = onRecord;
+    this.isUnseen = null;
   }
 
   /** Prepares a temporary copy of the run for a replay: it repeats earlier findings and runs no checks. */
@@ -685,42 +694,40 @@ export class EngineCore implements Omit<
     if (history === null) return;
     history.replayCheck.truncate(run.world.traceLength);
     history.trace.truncate(run.world.traceLength);
-    history.journal.truncate(run);
-    history.tracks.truncate(run);
+    history.recorder.truncate(run);
     history.keyframes.truncate(run);
     this.analysisHistory.cut(run, history.keyframes);
   }
 
-  private listen(): void {
-    const { run, history } = this;
+  /** Makes `run` the engine's run, and adds the engine's observers to it. Call once for each `Run` object. */
+  private follow(run: Run): void {
+    const { history, observers } = this;
+    const { world } = run;
+    this.run = run;
     run.checker = this.analysisHistory;
-    run.listener = (record) => {
-      const isNewRecord = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
-      history?.trace.note(record, isNewRecord);
-      if (isNewRecord) history?.journal.note(record);
-      if (isNewRecord) history?.tracks.note(record);
-      if (isNewRecord) this.onRecord?.(record);
-      if (this.waiting?.onRecord(record) === true) run.halt();
-    };
-    run.world.onSometimes = (id, process, region, at) => {
-      if (run.world.sometimesTotal <= this.newestSometimes) return;
-      this.newestSometimes = run.world.sometimesTotal;
-      this.onSometimes?.(id, process, region, at);
-    };
-    if (history !== null) {
-      run.world.onDelivered = (batch, forecast) => history.delivered.note(batch, forecast, run.world);
-      history.journal.follow(run);
-      const { onStep } = run;
-      run.onStep = () => {
-        onStep?.();
-        history.tracks.onStep(run);
-      };
-    }
-    run.onSampled = () => {
-      this.prints.note(run.world.now, run.world.fingerprint);
-      history?.journal.sample(run);
-      history?.tracks.sample(run);
-      if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
-    };
+    run.observe({
+      onRecord: (record) => {
+        const isNew = history === null || history.replayCheck.note(record, world.fingerprint.short);
+        history?.trace.note(record, isNew);
+        if (isNew && this.isUnseen?.(record) !== false)
+          for (const each of observers.having.onRecord) each.onRecord(record);
+        if (this.waiting?.onRecord(record) === true) run.halt();
+      },
+      onSample: () => {
+        this.prints.note(world.now, world.fingerprint);
+        if (this.waiting?.onSample(run.watch.lags, world.now) === true) run.halt();
+      },
+    });
+    world.observe({
+      onSometimes: (id, process, region, at) => {
+        if (world.sometimesTotal <= this.newestSometimes) return;
+        this.newestSometimes = world.sometimesTotal;
+        for (const each of observers.having.onSometimes) each.onSometimes(id, process, region, at);
+      },
+    });
+    if (history === null) return;
+    run.observe(history.recorder.journal.meter);
+    run.observe(history.recorder);
+    world.observe({ onDelivered: (batch, forecast) => history.delivered.note(batch, forecast, world) });
   }
 }

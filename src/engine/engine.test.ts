@@ -84,10 +84,12 @@ describe('the end of a run', () => {
       const engine = engineOf(scenario, false);
       let finishedAt = 0;
       let subscribedAt = 0;
-      engine.onRecord = ({ at: moment, event }) => {
-        if (event.kind === 'workload.finished') finishedAt = moment;
-        if (event.kind === 'cdc.subscribed' && subscribedAt === 0) subscribedAt = moment;
-      };
+      engine.observe({
+        onRecord: ({ at: moment, event }) => {
+          if (event.kind === 'workload.finished') finishedAt = moment;
+          if (event.kind === 'cdc.subscribed' && subscribedAt === 0) subscribedAt = moment;
+        },
+      });
       while (!engine.ended) engine.advance(60 * S, portion);
       expect(finishedAt).toBeGreaterThan(0);
       expect(subscribedAt).toBeGreaterThan(finishedAt + 100 * MS);

@@ -29,14 +29,16 @@ function run(
   if (!built.ok) throw new Error(built.error);
   const changefeeds: string[] = [];
   let versionsCollected = 0;
-  built.value.onRecord = ({ event }) => {
-    if (event.kind === 'changefeed.state-changed')
-      changefeeds.push(
-        `${event.changefeed} ${event.state}: ${formatStatement(event.reason, english).replaceAll(/[\d, ]+ms, logical \d+/g, ' TS')}`,
-      );
-    else if (event.kind === 'gc.collected' && event.cluster === 'upstream')
-      versionsCollected += event.versions;
-  };
+  built.value.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'changefeed.state-changed')
+        changefeeds.push(
+          `${event.changefeed} ${event.state}: ${formatStatement(event.reason, english).replaceAll(/[\d, ]+ms, logical \d+/g, ' TS')}`,
+        );
+      else if (event.kind === 'gc.collected' && event.cluster === 'upstream')
+        versionsCollected += event.versions;
+    },
+  });
   built.value.advance(scenario.value.untilUs);
   return { changefeeds, versionsCollected, violated: built.value.violations.map(({ check }) => check) };
 }

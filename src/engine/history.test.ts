@@ -162,7 +162,7 @@ describe('the trace of the far past', () => {
     if (!built.ok) throw new Error(built.error);
     const engine = built.value;
     const all: TraceRecord[] = [];
-    engine.onRecord = (each) => all.push(each);
+    engine.observe({ onRecord: (each) => all.push(each) });
     engine.advance(10_000_000);
     expect(all.length).toBeGreaterThan(6_000);
     for (const at of [1_000_000, 5_000_001]) {

@@ -16,7 +16,7 @@ const INSIDE: Partial<ScenarioDoc> = { cluster: { ...cluster, etcd: null } };
 function run(commands: readonly ScenarioCommand[], untilUs: number, changes = APART): Outcome {
   const engine = engineOf(storyOf('pd-failover-and-back', { commands, untilUs, ...changes }), false);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => records.push(record);
+  engine.observe({ onRecord: (record) => records.push(record) });
   engine.advance(untilUs);
   return { engine, records };
 }
@@ -125,10 +125,12 @@ describe('a PD whose etcd is apart', () => {
     );
     const moved: string[] = [];
     const rests: string[] = [];
-    engine.onRecord = ({ event }) => {
-      if (event.kind === 'pd.operator-created') moved.push(event.says[0]);
-      if (event.kind === 'pd.resting') rests.push(event.reason[0]);
-    };
+    engine.observe({
+      onRecord: ({ event }) => {
+        if (event.kind === 'pd.operator-created') moved.push(event.says[0]);
+        if (event.kind === 'pd.resting') rests.push(event.reason[0]);
+      },
+    });
     engine.advance(8 * US_PER_S);
     expect(moved).toEqual([]);
     expect(rests).toEqual(['rest.leaders-even', 'rest.not-prepared', 'rest.leaders-even']);

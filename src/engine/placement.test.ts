@@ -35,7 +35,7 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   });
   const engine = engineOf({ ...scenario.value, commands }, false);
   const events: TraceEvent[] = [];
-  engine.onRecord = ({ event }) => void events.push(event);
+  engine.observe({ onRecord: ({ event }) => void events.push(event) });
   const operators = () =>
     events.flatMap((event) =>
       event.kind === 'pd.operator-created' ? [formatStatement(event.says, english)] : [],

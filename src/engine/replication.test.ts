@@ -42,7 +42,7 @@ interface Outcome {
 function run(scenario: ScenarioDoc): Outcome {
   const engine = engineOf(scenario, false);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => void records.push(record);
+  engine.observe({ onRecord: (record) => void records.push(record) });
   engine.advance(scenario.untilUs);
   const report = engine.report();
   expect(report.checks.filter((check) => check.violations > 0)).toEqual([]);

@@ -27,9 +27,11 @@ function played(
   });
   const engine = engineOf(scenario, false);
   const events: (TraceEvent & { readonly at: number })[] = [];
-  engine.onRecord = ({ event, at }) => {
-    if (event.kind.startsWith('ddl.')) events.push({ ...event, at });
-  };
+  engine.observe({
+    onRecord: ({ event, at }) => {
+      if (event.kind.startsWith('ddl.')) events.push({ ...event, at });
+    },
+  });
   const first = (kind: string) =>
     must(
       events.find((event) => event.kind === kind),

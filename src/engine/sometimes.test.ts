@@ -17,7 +17,7 @@ const SCANNING = storyOf('first-light', {
 
 function listenTo(engine: Engine): Parameters<CoverageListener>[] {
   const heard: Parameters<CoverageListener>[] = [];
-  engine.onSometimes = (...mark) => void heard.push(mark);
+  engine.observe({ onSometimes: (...mark) => void heard.push(mark) });
   return heard;
 }
 

@@ -169,17 +169,21 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
       const outcomes = new Map<number, DeliveryForecast>();
       const received: number[] = [];
       let breaks = 0;
-      world.onDelivered = ({ to, message }, forecast) => {
-        const { n } = message as ToyMessage;
-        if (to !== 'b') return;
-        outcomes.set(n, forecast);
-        if (forecast !== 'arrives' || b.health !== 'up') return;
-        expect(sent[n]?.incarnation ?? b.incarnation).toBe(b.incarnation);
-        received.push(n);
-      };
-      world.onRecord = ({ by, event: { kind } }) => {
-        if (by === 'a' && (kind === 'net.connection-lost' || kind === 'process.started')) breaks++;
-      };
+      world.observe({
+        onDelivered: ({ to, message }, forecast) => {
+          const { n } = message as ToyMessage;
+          if (to !== 'b') return;
+          outcomes.set(n, forecast);
+          if (forecast !== 'arrives' || b.health !== 'up') return;
+          expect(sent[n]?.incarnation ?? b.incarnation).toBe(b.incarnation);
+          received.push(n);
+        },
+      });
+      world.observe({
+        onRecord: ({ by, event: { kind } }) => {
+          if (by === 'a' && (kind === 'net.connection-lost' || kind === 'process.started')) breaks++;
+        },
+      });
       const act = (what: (typeof acts)[number], id: string, peer: string) => {
         const { health } = world.process(id);
         if (what === 'cut') return cut(world, id, peer);
@@ -212,9 +216,11 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
 test('a lost packet breaks the connection at once, and what follows on it is lost too', () => {
   const world = connected();
   const reasons: unknown[] = [];
-  world.onRecord = ({ event }) => {
-    if (event.kind === 'net.dropped' && event.to !== '') reasons.push(...event.reason);
-  };
+  world.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'net.dropped' && event.to !== '') reasons.push(...event.reason);
+    },
+  });
   world.external(() =>
     world.beginFault('loss', [{ type: 'link-lossy', from: 'a', to: 'b', lossPpm: 1_000_000 }]),
   );

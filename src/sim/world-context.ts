@@ -77,7 +77,7 @@ export class WorldContext implements ActorContext {
   }
 
   report(event: RequestEvent): void {
-    this.world.onRequest?.(event);
+    this.world.reportRequest(event);
   }
 
   limit(id: LimitId): number {

@@ -29,7 +29,7 @@ describe('a process that finds its own state broken', () => {
   test('ends alone and says why; it can be started again', () => {
     const world = breaking(new Panic('log lost'));
     const crashes: TraceRecord['event'][] = [];
-    world.onRecord = ({ event }) => event.kind === 'process.crashed' && crashes.push(event);
+    world.observe({ onRecord: ({ event }) => event.kind === 'process.crashed' && crashes.push(event) });
     runWorldUntil(world, 20 * MS);
     expect(crashes).toEqual([{ kind: 'process.crashed', process: 'b', panic: 'log lost' }]);
     expect(['a', 'b', 'c', 'd'].map((id) => world.process(id).health)).toEqual(['up', 'down', 'up', 'up']);
@@ -102,9 +102,11 @@ describe('order', () => {
 
   test('a stop asked for by a listener ends the run after the current item', () => {
     const world = busyWorld(5);
-    world.onRecord = (record) => {
-      if (record.n === 20) world.stopRequested = true;
-    };
+    world.observe({
+      onRecord: (record) => {
+        if (record.n === 20) world.stopRequested = true;
+      },
+    });
     world.runUntil(S, Infinity);
     expect(world.traceLength).toBeGreaterThan(20);
     expect(world.traceLength).toBeLessThan(25);
@@ -137,7 +139,7 @@ describe('determinism', () => {
     runWorldUntil(world, 20 * MS);
     const records: TraceRecord[] = [];
     const copy = world.clone();
-    copy.onRecord = (record) => records.push(record);
+    copy.observe({ onRecord: (record) => records.push(record) });
     for (const each of [world, copy]) {
       runWorldUntil(each, 30 * MS);
       each.external(() => {

@@ -58,10 +58,12 @@ test('More Regions divides the load, and Fewer joins it again', () => {
   const busyRegions = (scenario: ScenarioDoc) => {
     const engine = engineOf(scenario, false);
     const busy = new Set<number>();
-    engine.onRecord = ({ event }) => {
-      if (event.kind === 'client.acked')
-        busy.add(scenario.cluster.splitKeys.filter((key) => key <= event.key).length);
-    };
+    engine.observe({
+      onRecord: ({ event }) => {
+        if (event.kind === 'client.acked')
+          busy.add(scenario.cluster.splitKeys.filter((key) => key <= event.key).length);
+      },
+    });
     engine.advance(5 * US_PER_S);
     return busy.size;
   };

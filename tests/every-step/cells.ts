@@ -32,19 +32,21 @@ export function cellsOf(operation: Operation, off: readonly string[]): { cells: 
   const steps: Step[] = [];
   let hasBegun = operation.beginsWith === undefined;
   const seen = new Set<string>();
-  engine.onRecord = (record) => {
-    const {
-      at,
-      by,
-      event: { kind },
-    } = record;
-    hasBegun ||= kind === operation.beginsWith;
-    if (!hasBegun || at < operation.at || !by || !operation.kinds.test(kind) || seen.has(noveltyOf(record)))
-      return;
-    seen.add(noveltyOf(record));
-    const last = steps.at(-1);
-    if (last?.at !== at || last.by !== by) steps.push({ at, by, kind });
-  };
+  engine.observe({
+    onRecord: (record) => {
+      const {
+        at,
+        by,
+        event: { kind },
+      } = record;
+      hasBegun ||= kind === operation.beginsWith;
+      if (!hasBegun || at < operation.at || !by || !operation.kinds.test(kind) || seen.has(noveltyOf(record)))
+        return;
+      seen.add(noveltyOf(record));
+      const last = steps.at(-1);
+      if (last?.at !== at || last.by !== by) steps.push({ at, by, kind });
+    },
+  });
   engine.advance(end);
 
   const faultsOf = (step: Step, victim: ProcessId): Cell[] =>

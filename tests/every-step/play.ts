@@ -48,11 +48,13 @@ function problemOf(engine: Engine, operation: Operation, cell: Cell, end: SimTim
   const act = (text: string) => engine.act(actionOf(text)).ok;
   const tool = { hasGivenUp: false };
   const cut = { hasHeld: false, hasBroken: false };
-  engine.onRecord = ({ event: { kind } }) => {
-    tool.hasGivenUp ||= /^recovery\.(refused|failed)/.test(kind);
-    cut.hasHeld ||= kind === 'net.waiting' && engine.at < at + STEP_US;
-    cut.hasBroken ||= kind === 'net.connection-lost';
-  };
+  engine.observe({
+    onRecord: ({ event: { kind } }) => {
+      tool.hasGivenUp ||= /^recovery\.(refused|failed)/.test(kind);
+      cut.hasHeld ||= kind === 'net.waiting' && engine.at < at + STEP_US;
+      cut.hasBroken ||= kind === 'net.connection-lost';
+    },
+  });
   engine.expectCommands(true);
   engine.advance(at);
   const { begin, heal } = actionsOf(cell, operation, engine);

@@ -55,7 +55,7 @@ function play(scenario: ScenarioDoc, until: SimTime = scenario.untilUs) {
   const engine = engineOf({ ...scenario, stopOnViolation: false }, true);
   assert(engine instanceof EngineCore, 'the engine can summarise a range');
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => records.push(record);
+  engine.observe({ onRecord: (record) => records.push(record) });
   engine.advance(until);
   const summary = (fromS = 0, toS = engine.at / US_PER_S) =>
     engine.summary(Math.round(fromS * US_PER_S), Math.round(toS * US_PER_S));

@@ -36,9 +36,11 @@ test('the plot of throughput begins its load only once every Region is captured'
   );
   const engine = engineOf(run);
   let captured = 0;
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'cdc.initialized') captured++;
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'cdc.initialized') captured++;
+    },
+  });
   engine.advance(must(run.workload[0], 'a load').startAtUs);
   expect(captured).toBe(run.cluster.splitKeys.length + 1);
 });

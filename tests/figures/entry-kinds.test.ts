@@ -10,7 +10,7 @@ import { replicaLogsAt } from '../../src/ui/subjects/replicas.ts';
 function traceOf(story: string, seconds: number): TraceRecord[] {
   const engine = engineOf(storyOf(story), false);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => void records.push(record);
+  engine.observe({ onRecord: (record) => void records.push(record) });
   engine.advance(seconds * 1e6);
   return records;
 }

@@ -72,7 +72,7 @@ export function engineOf(story: ScenarioDoc): EngineCore {
 export function measured(scenario: ScenarioDoc, from: number, to: number) {
   const engine = engineOf(scenario);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => void records.push(record);
+  engine.observe({ onRecord: (record) => void records.push(record) });
   engine.advance(to, Infinity, true);
   return {
     scenario,

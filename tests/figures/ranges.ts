@@ -29,11 +29,13 @@ export interface RecordedRun {
 export function recorded(scenario: ScenarioDoc): RecordedRun {
   const engine = engineOf(scenario);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => {
-    // After an action the engine computes the newest records again.
-    while ((records.at(-1)?.n ?? -1) >= record.n) records.pop();
-    if (isRecounted(record)) records.push(record);
-  };
+  engine.observe({
+    onRecord: (record) => {
+      // After an action the engine computes the newest records again.
+      while ((records.at(-1)?.n ?? -1) >= record.n) records.pop();
+      if (isRecounted(record)) records.push(record);
+    },
+  });
   return { engine, records };
 }
 

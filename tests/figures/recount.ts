@@ -17,9 +17,11 @@ export function recordsOf(scenario: ScenarioDoc, until: SimTime): TraceRecord[] 
   const built = createEngine({ ...scenario, stopWhenDrained: false }, { history: false, checks: [] });
   if (!built.ok) throw new Error(built.error);
   const records: TraceRecord[] = [];
-  built.value.onRecord = (record) => {
-    if (isRecounted(record)) records.push(record);
-  };
+  built.value.observe({
+    onRecord: (record) => {
+      if (isRecounted(record)) records.push(record);
+    },
+  });
   built.value.advance(until);
   return records;
 }

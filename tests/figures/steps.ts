@@ -107,9 +107,11 @@ export function brokenPromises(engine: EngineCore, steps: readonly ProtocolStep[
     return unknown.map(({ words }) => `the step “${words}” has neither a rule nor an exemption`);
   const { at: from, doc } = engine;
   const electionUs = doc.config.raft.electionTicks * doc.config.raft.tickUs;
-  engine.onRecord = ({ event }) => {
-    open = releases(event, undefined) ? [] : open.filter((step) => ruleOf(step)?.(event) === false);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      open = releases(event, undefined) ? [] : open.filter((step) => ruleOf(step)?.(event) === false);
+    },
+  });
   for (let i = 1; i <= 100 && open.length > 0; i++) engine.advance(from + (i * electionUs) / 5);
   return open.map(({ words }) => `never came: ${words}`);
 }

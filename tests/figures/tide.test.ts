@@ -26,12 +26,14 @@ test.each([
     first.flatMap((region) => region.stores.map((store) => [`${region.id}@${store}`, region] as const)),
   );
   const published: { range: KeyRange | undefined; ts: number }[] = [];
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'region.updated') ranges.set(`${event.region}@${event.store}`, event);
-    if (event.kind === 'cdc.resolved')
-      for (const id of event.regions)
-        published.push({ range: ranges.get(`${id}@${event.store}`), ts: event.ts });
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'region.updated') ranges.set(`${event.region}@${event.store}`, event);
+      if (event.kind === 'cdc.resolved')
+        for (const id of event.regions)
+          published.push({ range: ranges.get(`${id}@${event.store}`), ts: event.ts });
+    },
+  });
   const ofKey = (key: string) =>
     Math.max(0, ...published.map(({ range, ts }) => (range && rangeContains(range, key) ? ts : 0)));
   const recount = (region: KeyRange) =>

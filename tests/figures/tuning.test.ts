@@ -159,7 +159,7 @@ function measured({ story, seconds, set = [], script, setting, measure }: Tuning
   const changes = { ...NO_VARIANT_CHANGES, set: [...set, `${setting}=${value}`], do: script ?? [] };
   const engine = engineOf(orThrow(applyVariantChanges(start, changes)), false);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => records.push(record);
+  engine.observe({ onRecord: (record) => records.push(record) });
   engine.advance(seconds * US_PER_S);
   expect(engine.violations).toEqual([]);
   return measure(records);

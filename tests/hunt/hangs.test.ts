@@ -60,9 +60,12 @@ describe('expectRecovery', () => {
   test('writes and reads a key of each Region, and then its checks hold', () => {
     const engine = engineOf(small([DEMAND]), false);
     const answered: string[] = [];
-    engine.onRecord = ({ event }) => {
-      if (event.kind === 'client.acked' && event.key.endsWith('!')) answered.push(`${event.op} ${event.key}`);
-    };
+    engine.observe({
+      onRecord: ({ event }) => {
+        if (event.kind === 'client.acked' && event.key.endsWith('!'))
+          answered.push(`${event.op} ${event.key}`);
+      },
+    });
     engine.advance(4 * S);
     expect(answered.sort()).toEqual(['get !', 'get m!', 'put !', 'put m!']);
     expect(engine.report().checks).toContainEqual(
@@ -85,10 +88,12 @@ describe('expectRecovery', () => {
     );
     const engine = engineOf(scenario, false);
     const destroyed: string[] = [];
-    engine.onRecord = ({ event }) => {
-      if (event.kind === 'region.destroyed' && event.region === 2)
-        destroyed.push(`${event.store} ${event.reason[0]}`);
-    };
+    engine.observe({
+      onRecord: ({ event }) => {
+        if (event.kind === 'region.destroyed' && event.region === 2)
+          destroyed.push(`${event.store} ${event.reason[0]}`);
+      },
+    });
     engine.advance(scenario.untilUs);
     expect(destroyed.sort()).toEqual(['1 gone.merged', '2 gone.removed-meanwhile', '3 gone.merged']);
     expect(engine.frame().regions).toHaveLength(1);

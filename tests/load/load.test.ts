@@ -25,14 +25,16 @@ const SEED = Number(process.env['PROPERTY_SEED'] ?? 1);
 function endless(scenario: ScenarioDoc) {
   const engine = engineOf({ ...scenario, commands: [{ at: 0, do: 'continueRun' }], untilUs: 600 * S });
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => {
-    if (
-      /^(client\.(invoked|acked)|txn\.(began|committed)|sink\.wrote|changefeed\.checkpoint)$/.test(
-        record.event.kind,
+  engine.observe({
+    onRecord: (record) => {
+      if (
+        /^(client\.(invoked|acked)|txn\.(began|committed)|sink\.wrote|changefeed\.checkpoint)$/.test(
+          record.event.kind,
+        )
       )
-    )
-      records.push(record);
-  };
+        records.push(record);
+    },
+  });
   const act = (action: Action) => expect(engine.act(action)).toEqual({ ok: true, value: null });
   /** Plays on, and returns how many operations the workloads have begun in that time. */
   const begunIn = (us: number) => {

@@ -123,12 +123,14 @@ describe('Chinese', () => {
       const engine = built.value;
       let all = 0;
       const english = new Map<string, string>();
-      engine.onRecord = ({ event }) => {
-        all++;
-        const line = eventLogText(event);
-        if (line.includes(UNTRANSLATED)) return;
-        if (SENTENCE.test(line) || !CHINESE.test(line)) english.set(event.kind, line);
-      };
+      engine.observe({
+        onRecord: ({ event }) => {
+          all++;
+          const line = eventLogText(event);
+          if (line.includes(UNTRANSLATED)) return;
+          if (SENTENCE.test(line) || !CHINESE.test(line)) english.set(event.kind, line);
+        },
+      });
       engine.advance(Math.min(scenario.untilUs, 5_000_000));
       expect(all).toBeGreaterThan(200);
       expect([...english.values()]).toEqual([]);

@@ -37,7 +37,7 @@ function traceOf(scenario: ScenarioDoc, until: number): readonly TraceRecord[] {
   const built = createEngine(scenario, { history: false, checks: [] });
   if (!built.ok) throw new Error(built.error);
   const records: TraceRecord[] = [];
-  built.value.onRecord = (record) => records.push(record);
+  built.value.observe({ onRecord: (record) => records.push(record) });
   built.value.advance(until);
   return records;
 }

@@ -55,7 +55,7 @@ async function press(tab: TestTab, id: ActionButtonVerbId): Promise<void> {
 function traceOf(tab: TestTab, until: number): TraceRecord[] {
   const engine = engineOf({ ...documentOf(tab), untilUs: Math.max(until, documentOf(tab).untilUs) }, false);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => void records.push(record);
+  engine.observe({ onRecord: (record) => void records.push(record) });
   engine.advance(until);
   expect(engine.refusals).toEqual([]);
   return records;

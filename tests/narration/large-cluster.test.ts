@@ -40,10 +40,12 @@ test.each(['killAz az=az-2', 'fault id=cut fault=partition-az az=az-2'])(
         cluster === 'upstream' && ZONE_2.includes(leader) ? id : [],
       );
     const wonAt = new Map<number, number>();
-    engine.onRecord = ({ at, event }) => {
-      if (event.kind === 'raft.role-changed' && event.role === 'leader' && !wonAt.has(event.region))
-        wonAt.set(event.region, at);
-    };
+    engine.observe({
+      onRecord: ({ at, event }) => {
+        if (event.kind === 'raft.role-changed' && event.role === 'leader' && !wonAt.has(event.region))
+          wonAt.set(event.region, at);
+      },
+    });
     engine.advance(FAULT_AT + 1.3 * US_PER_S);
     expect(wonAt.size).toBeGreaterThan(1);
     expect(narrateRun(engine, scenario).plain).toContain(

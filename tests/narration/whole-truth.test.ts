@@ -116,9 +116,11 @@ describe('the countdown of stale reads', () => {
     engine.advance(18 * US_PER_S);
     const endsAt = engine.at + must(leftUs(engine, 'stale'), 'a countdown');
     let answeredAt = 0;
-    engine.onRecord = ({ at, event }) => {
-      if (event.kind === 'read.served' && event.reader === 'reader-stale') answeredAt = at;
-    };
+    engine.observe({
+      onRecord: ({ at, event }) => {
+        if (event.kind === 'read.served' && event.reader === 'reader-stale') answeredAt = at;
+      },
+    });
     engine.advance(endsAt + 1.2 * US_PER_S);
     expect(Math.abs(answeredAt - endsAt)).toBeLessThan(0.5 * US_PER_S);
     expect(leftUs(engine, 'stale')).toBeNull();
@@ -138,7 +140,7 @@ describe('the countdown of stale reads', () => {
 test('the picture of a redo recovery ends with the transactions that were lost', () => {
   const engine = engineAt(storyOf('dr-redo'), 0);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => void records.push(record);
+  engine.observe({ onRecord: (record) => void records.push(record) });
   engine.advance(14 * US_PER_S);
   const subject = { is: 'histories', intervalUs: 2 * US_PER_S, bank: null } as const;
   const { txns, counts } = commitHistoriesPictureAt(subject, engine.frame(), records);

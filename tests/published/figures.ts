@@ -18,7 +18,7 @@ interface Played {
 function play(scenario: ScenarioDoc, faultAt: number): Played {
   const engine = engineOf(scenario, false);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => record.at >= faultAt && records.push(record);
+  engine.observe({ onRecord: (record) => record.at >= faultAt && records.push(record) });
   engine.advance(scenario.untilUs);
   const report = engine.report();
   assert(report.outcome.notCarriedOut.length === 0, 'every command is carried out');

@@ -33,7 +33,7 @@ function traceOf(scenario: ScenarioDoc, until: number, rule = '', onFrom = Infin
   const engine = must(made.ok ? made.value : null, 'an engine');
   const records: TraceRecord[] = [];
   now = () => engine.at;
-  engine.onRecord = (record) => records.push(record);
+  engine.observe({ onRecord: (record) => records.push(record) });
   engine.advance(until);
   return records;
 }

@@ -81,21 +81,23 @@ function observe(
   const deliveries: Observed['deliveries'][number][] = [];
   const leases = new Map<string, { at: SimTime; until: SimTime }[]>();
   let [next, handled] = [world.nextItem(), world.handled];
-  run.listener = (record) => records.push(record);
-  run.onStep = () => {
-    if (next?.type === 'deliver' && world.handled > handled)
-      deliveries.push({ ...next, arrivedAt: world.now });
-    [next, handled] = [world.nextItem(), world.handled];
-    for (const { lane, event } of leased) {
-      const process = world.process(lane);
-      const peers =
-        isStore(process) && process.health !== 'down' ? storeActor(process).status(world.now).peers : [];
-      const until = peers.find(({ region }) => region === event.region)?.leaseUntil ?? 0;
-      const known = leases.get(`${lane} ${event.region}`) ?? [];
-      if (known.at(-1)?.until !== until)
-        leases.set(`${lane} ${event.region}`, [...known, { at: world.now, until }]);
-    }
-  };
+  run.observe({ onRecord: (record) => records.push(record) });
+  run.observe({
+    onStep: () => {
+      if (next?.type === 'deliver' && world.handled > handled)
+        deliveries.push({ ...next, arrivedAt: world.now });
+      [next, handled] = [world.nextItem(), world.handled];
+      for (const { lane, event } of leased) {
+        const process = world.process(lane);
+        const peers =
+          isStore(process) && process.health !== 'down' ? storeActor(process).status(world.now).peers : [];
+        const until = peers.find(({ region }) => region === event.region)?.leaseUntil ?? 0;
+        const known = leases.get(`${lane} ${event.region}`) ?? [];
+        if (known.at(-1)?.until !== until)
+          leases.set(`${lane} ${event.region}`, [...known, { at: world.now, until }]);
+      }
+    },
+  });
   run.advance(end, Infinity);
   return { records, deliveries, leases };
 }

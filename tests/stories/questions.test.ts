@@ -37,10 +37,12 @@ function play(id: QuizQuestionId, change: Change = (run) => run) {
   const lesson = lessonWith(QUIZ_QUESTIONS[id]);
   const engine = engineOf({ ...change(lesson.run), stopOnViolation: false }, false);
   const [trace, records] = [new Trace(), [] as TraceRecord[]];
-  engine.onRecord = (record) => {
-    trace.add(record);
-    records.push(record);
-  };
+  engine.observe({
+    onRecord: (record) => {
+      trace.add(record);
+      records.push(record);
+    },
+  });
   const frameAt = (stop: number) => {
     engine.advance(must(timedLessonStopsOf(lesson).at(stop), 'a stop').at);
     return engine.frame();

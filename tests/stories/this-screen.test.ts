@@ -16,7 +16,7 @@ test('the sentences of Explain this screen are true of its trace', () => {
       id,
     );
     const events: TraceEvent[] = [];
-    engine.onRecord = ({ event }) => events.push(event);
+    engine.observe({ onRecord: ({ event }) => events.push(event) });
     engine.advance('at' in on ? on.at : 0);
     const acks = events.filter((event) => event.kind === 'client.acked');
     const frame = engine.frame();

@@ -26,7 +26,7 @@ const STORY = must(libraryDoc('one-write'), 'a story');
 /** Plays a run forward, and keeps its whole trace. */
 function player(run: ScenarioDoc) {
   const [engine, trace] = [engineOf(run), new Trace()];
-  engine.onRecord = (record) => trace.add(record);
+  engine.observe({ onRecord: (record) => trace.add(record) });
   const kinds = traceKindsFor({ is: 'log', region: 1, line: null });
   const momentAt = async (now: SimTime): Promise<RaftBasicsSceneInput> => {
     engine.advance(now);

@@ -74,10 +74,12 @@ class Reader {
     const engine = must(built.ok ? built.value : null, 'an engine');
     const kinds = new Set(traceKindsToKeep(run));
     [this.trace, this.pictured] = [new Trace(), []];
-    engine.onRecord = (record) => {
-      this.trace.add(record);
-      if (kinds.has(record.event.kind)) this.pictured.push(record);
-    };
+    engine.observe({
+      onRecord: (record) => {
+        this.trace.add(record);
+        if (kinds.has(record.event.kind)) this.pictured.push(record);
+      },
+    });
     engine.advance(this.turn.at);
     return engine;
   }

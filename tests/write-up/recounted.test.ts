@@ -90,9 +90,11 @@ function withFaults({ scenario, busy }: RunKind, rng: Rng): ScenarioDoc {
 function traceOf(scenario: ScenarioDoc): TraceRecord[] {
   const engine = orThrow(createEngine(scenario, { history: false, checks: [] }));
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => {
-    if (isRecounted(record) || /^(pd|process|stream\.moved)/.test(record.event.kind)) records.push(record);
-  };
+  engine.observe({
+    onRecord: (record) => {
+      if (isRecounted(record) || /^(pd|process|stream\.moved)/.test(record.event.kind)) records.push(record);
+    },
+  });
   engine.advance(scenario.untilUs);
   return records;
 }

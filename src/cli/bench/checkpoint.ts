@@ -51,7 +51,7 @@ function run(
   const engineResult = deps.createEngine(scenario, { history: false, checks: [] });
   if (!engineResult.ok) throw new AssertionError(engineResult.error);
   const times = COMMIT_SCOPES.map((scope) => new BarrierTimes(scope, rich.name));
-  engineResult.value.onRecord = (record) => times.forEach((each) => each.observe(record));
+  engineResult.value.observe({ onRecord: (record) => times.forEach((each) => each.observe(record)) });
   engineResult.value.advance(untilUs);
   return { times, reports: engineResult.value.report().streaming ?? [] };
 }

@@ -99,12 +99,14 @@ export function sampleOverhead(
   const waitsUs: number[] = [];
   let answeredCount = 0;
   engine.advance(START_US + WARM_UP_US);
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'raw.proposed' && event.cluster === 'upstream') waitsUs.push(event.waitedUs);
-    if (event.kind !== 'client.acked') return;
-    answeredCount++;
-    if (event.op !== 'get') writeLatenciesUs.push(event.latencyUs);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'raw.proposed' && event.cluster === 'upstream') waitsUs.push(event.waitedUs);
+      if (event.kind !== 'client.acked') return;
+      answeredCount++;
+      if (event.op !== 'get') writeLatenciesUs.push(event.latencyUs);
+    },
+  });
   engine.advance(START_US + runUs);
   return ok({
     opsPerS: (answeredCount * US_PER_S) / windowUs,

@@ -19,12 +19,14 @@ function typed(text: string): Action {
 test('a stopped changefeed gets another sink and goes on there from its checkpoint', () => {
   const engine = engineOf(storyOf('mq-consumer', { commands: [], stopWhenDrained: false }), false);
   const arrived = new Map<string, Set<number>>();
-  engine.onRecord = ({ event }) => {
-    if (event.kind !== 'queue.appended' && event.kind !== 'sql.committed') return;
-    const tss = arrived.get(event.kind) ?? new Set();
-    arrived.set(event.kind, tss);
-    for (const ts of event.tss) tss.add(ts);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind !== 'queue.appended' && event.kind !== 'sql.committed') return;
+      const tss = arrived.get(event.kind) ?? new Set();
+      arrived.set(event.kind, tss);
+      for (const ts of event.tss) tss.add(ts);
+    },
+  });
   const update = typed('updateChangefeed changefeed=cf-1 sink=mysql://mysql-1/');
   engine.advance(3 * S);
   expect(refusalText(engine.impossible(update))).toBe('cf-1 is not stopped');
@@ -55,11 +57,13 @@ test('a changefeed ends when everything up to its target ts has arrived, and not
   const engine = engineOf({ ...story, cluster: { ...story.cluster, changefeeds } }, false);
   const reasons: string[] = [];
   let newest = 0;
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'changefeed.state-changed')
-      reasons.push(`${event.state}: ${formatStatement(event.reason, english)}`);
-    if (event.kind === 'queue.appended') newest = Math.max(newest, ...event.tss);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'changefeed.state-changed')
+        reasons.push(`${event.state}: ${formatStatement(event.reason, english)}`);
+      if (event.kind === 'queue.appended') newest = Math.max(newest, ...event.tss);
+    },
+  });
   engine.advance(20 * S);
   expect(reasons).toEqual([
     'normal: created',

@@ -132,9 +132,11 @@ test('an impossible command of a document is traced as refused and listed', () =
   const scenario = storyOf('rawkv-case-1', { commands: [{ at: 200 * MS, do: 'mergeRegion', region: 1 }] });
   const engine = engineOf(scenario, false);
   const refused: TraceRecord[] = [];
-  engine.onRecord = (record) => {
-    if (record.event.kind === 'command.refused') refused.push(record);
-  };
+  engine.observe({
+    onRecord: (record) => {
+      if (record.event.kind === 'command.refused') refused.push(record);
+    },
+  });
   engine.advance(S);
   expect(refused).toHaveLength(1);
   expect(engine.refusals).toMatchObject([

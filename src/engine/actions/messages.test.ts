@@ -35,9 +35,11 @@ const isAnswer = (row: InFlightMessageRow): boolean => row.family === 'client' &
 
 function dropsAfter(engine: Engine, us: number): readonly TraceEvent[] {
   const seen: TraceEvent[] = [];
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'net.dropped' || event.kind === 'net.connection-lost') seen.push(event);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'net.dropped' || event.kind === 'net.connection-lost') seen.push(event);
+    },
+  });
   engine.advance(engine.at + us);
   return seen;
 }

@@ -27,9 +27,11 @@ test('each salt gives another future, and the same one every time', () => {
   const writes = [1, 2, 1].map((salt) => {
     const core = coreOf([{ at: S, do: 'reroll', salt }]);
     const acked: number[] = [];
-    core.onRecord = ({ at, event }) => {
-      if (event.kind === 'client.acked') acked.push(at);
-    };
+    core.observe({
+      onRecord: ({ at, event }) => {
+        if (event.kind === 'client.acked') acked.push(at);
+      },
+    });
     core.advance(2 * S);
     return { before: acked.filter((at) => at <= S), after: acked.filter((at) => at > S) };
   });

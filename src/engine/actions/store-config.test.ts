@@ -143,10 +143,12 @@ test('a longer min-ts-interval paces the rounds, and its wait is no cause, also 
     ),
   );
   const rounds = new Set<number>();
-  engine.onRecord = ({ at, event }) => {
-    if (event.kind === 'cdc.resolved' && at > 4.5 * US_PER_S && at < 16.5 * US_PER_S)
-      rounds.add(Math.floor(at / US_PER_S));
-  };
+  engine.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'cdc.resolved' && at > 4.5 * US_PER_S && at < 16.5 * US_PER_S)
+        rounds.add(Math.floor(at / US_PER_S));
+    },
+  });
   const seen = new Set<string>();
   for (let at = 4; at <= 20; at += 0.25) {
     engine.advance(at * US_PER_S);

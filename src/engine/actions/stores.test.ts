@@ -20,7 +20,7 @@ const STORY = changedScenario(
 function after(until: number, ...actions: readonly (readonly [number, Action])[]): [Engine, TraceEvent[]] {
   const engine = engineOf(STORY);
   const events: TraceEvent[] = [];
-  engine.onRecord = ({ event }) => void events.push(event);
+  engine.observe({ onRecord: ({ event }) => void events.push(event) });
   for (const [at, action] of actions) {
     engine.advance(at * S);
     expect(engine.act(action), action.do).toEqual({ ok: true, value: null });

@@ -22,7 +22,7 @@ test.each([
   (id, off) => {
     const engine = engineOf(storyOf(id, { rules: { off } }), false);
     const records: TraceRecord[] = [];
-    engine.onRecord = (record) => records.push(record);
+    engine.observe({ onRecord: (record) => records.push(record) });
     engine.advance(8 * S);
 
     const { config } = engine.doc;

@@ -53,7 +53,7 @@ export class DisasterDrill {
   ) {
     this.untilUs = Math.min(Math.max(untilUs, ownAt), DRILL_SPAN_MAX_US);
     this.watermarks = new LossEstimator(baselineRun.run.scenario);
-    baselineRun.run.listener = ({ event }) => this.watermarks.observe(event);
+    baselineRun.run.observe({ onRecord: ({ event }) => this.watermarks.observe(event) });
     this.last = copyOf(baselineRun);
     this.copies = [this.last];
   }
@@ -113,11 +113,13 @@ export class DisasterDrill {
       refusal: null,
       served: way === 'nothing',
     };
-    run.listener = ({ event }) => {
-      if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
-        observations.refusal = event.reason;
-      if (event.kind === 'recovery.served') observations.served = true;
-    };
+    run.observe({
+      onRecord: ({ event }) => {
+        if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
+          observations.refusal = event.reason;
+        if (event.kind === 'recovery.served') observations.served = true;
+      },
+    });
     observations.refusal = act(run, { do: way === 'switchover' ? way : 'disaster' });
     let recoveryAction: Action | null =
       way === 'nothing' || way === 'switchover'

@@ -21,13 +21,11 @@ export class RunBranch {
     onRecord: (record: TraceRecord) => void,
   ) {
     this.journal = journal.branch(run);
-    this.journal.follow(run);
     this.reads = hasReadWorkloads(run.scenario) ? new ReadsMeter(run) : null;
     this.sample();
-    run.listener = (record) => {
-      this.journal.note(record);
-      onRecord(record);
-    };
+    run.observe(this.journal.meter);
+    run.observe(this.journal);
+    run.observe({ onRecord });
   }
 
   /** Handles at most `itemsMax` queue items towards `until`. Returns true once the run has reached that time, or has ended. */

@@ -10,9 +10,11 @@ export function findPrepareMergeTime(copy: Run, region: RegionId): SimTime | nul
   const { electionTicks, tickUs } = copy.scenario.config.raft;
   const end = copy.world.now + electionTicks * tickUs;
   const foundTimes: SimTime[] = [];
-  copy.listener = ({ at, event }) => {
-    if (event.kind === 'region.merge-prepared' && event.region === region) foundTimes.push(at);
-  };
+  copy.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'region.merge-prepared' && event.region === region) foundTimes.push(at);
+    },
+  });
   while (foundTimes.length === 0 && copy.world.now < end) if (!copy.step()) break;
   return foundTimes[0] ?? null;
 }

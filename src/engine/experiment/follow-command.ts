@@ -62,7 +62,7 @@ export class UserWriteTracker {
 export class UserWriteLookahead extends UserWriteTracker {
   constructor(run: Run, write: UserWriteProgress['write']) {
     super(run, write);
-    run.listener = (record) => this.note(record);
+    run.observe({ onRecord: (record) => this.note(record) });
   }
 
   /**

@@ -46,9 +46,11 @@ test('a merge freezes its source Region, and no other', () => {
   );
   const [source, target] = [engine.freezesAt(1), engine.freezesAt(2)];
   const frozen: number[] = [];
-  engine.onRecord = ({ at, event }) => {
-    if (event.kind === 'region.merge-prepared') frozen.push(at);
-  };
+  engine.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'region.merge-prepared') frozen.push(at);
+    },
+  });
   engine.advance(3 * S);
   expect([source, target]).toEqual([frozen[0], null]);
 });

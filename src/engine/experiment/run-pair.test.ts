@@ -16,7 +16,8 @@ function pairOf(...commands: ScenarioCommand[]) {
     0,
   )();
   const journal = new WriteAndLagJournal(50 * MS, new RunMeter(run));
-  journal.follow(run);
+  run.observe(journal.meter);
+  run.observe(journal);
   run.advance(AT - 1, Infinity);
   const applied: string[] = [];
   const pair = new WithAndWithoutRuns(run, journal, [earlier.length], AT, ({ at, event }, side) => {

@@ -32,7 +32,7 @@ export function recordForExport(scenario: ScenarioDoc): Result<ExportRecording> 
   const engine = engineResult.value;
   const byItem = new Map<number, TraceRecord[]>();
   const records: TraceRecord[] = [];
-  engine.onRecord = (each) => void records.push(each);
+  engine.observe({ onRecord: (each) => void records.push(each) });
   const steps: SpaceTimeItem[] = [];
   let seen = -1;
   for (let from = 0; from <= scenario.untilUs;) {

@@ -9,7 +9,7 @@ import { tradeOffPointOf } from '../outcome/trade-off-point.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { summarizeTimeRange } from './summary.ts';
-import { attachMeter, RunMeter } from './meter.ts';
+import { RunMeter } from './meter.ts';
 
 /** Plays the whole run for one point of a trade-off chart. A crash loses only that point. */
 export function simulateTradeOffPoint(scenario: ScenarioDoc): PointResults {
@@ -24,7 +24,8 @@ export function simulateTradeOffPoint(scenario: ScenarioDoc): PointResults {
 /** Plays a run and measures it as the page does, but keeps no keyframes and no trace. */
 function play(run: Run): PointResults {
   const analysis = new AnalysisHistory(run.scenario, true);
-  const meter = attachMeter(new RunMeter(run), run);
+  const meter = new RunMeter(run);
+  run.observe(meter);
   run.checker = analysis;
   run.advance(run.scenario.untilUs, Infinity);
 

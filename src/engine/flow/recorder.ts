@@ -47,7 +47,7 @@ export class MessageFlowRecorder {
 
   constructor(private readonly run: Run) {
     this.before = frameOf(run);
-    run.listener = (record) => void this.records.push(record);
+    run.observe({ onRecord: (record) => void this.records.push(record) });
   }
 
   get isFull(): boolean {

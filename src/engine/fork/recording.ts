@@ -56,10 +56,11 @@ export class RuleTrialRecording {
     const { run } = trial;
     const { world } = run;
     let [next, handled, n] = [world.nextItem(), world.handled, world.traceLength];
-    run.listener = (record) => {
+    const onRecord = (record: TraceRecord) => {
       if (record.at <= until) this.records.push(record);
     };
-    trial.onStep = (step, wasConsulted) => {
+    const onStep = () => {
+      const [step, wasConsulted] = [trial.steps - 1, trial.wasConsulted];
       const at = world.now;
       if (at > until) return;
       if (next !== null && world.handled > handled) {
@@ -87,6 +88,7 @@ export class RuleTrialRecording {
       if (this.records.length > KEPT_MAX) this.records.splice(0, KEPT_MAX / 2);
       if (this.items.size > KEPT_MAX) this.items = new Map([...this.items].slice(KEPT_MAX / 2));
     };
+    run.observe({ onRecord, onStep });
   }
 
   private noteLeases(

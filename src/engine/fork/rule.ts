@@ -73,10 +73,12 @@ function* firstViolations(
   share: number,
 ): TimeSlicedTask<TimedViolation[]> {
   const violations: TimedViolation[] = [];
-  trial.run.listener = ({ at, event }) => {
-    if (event.kind === 'check.violated' && !violations.some(({ check }) => check === event.check))
-      violations.push({ at, check: event.check, says: event.says });
-  };
+  trial.run.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'check.violated' && !violations.some(({ check }) => check === event.check))
+        violations.push({ at, check: event.check, says: event.says });
+    },
+  });
   yield* advanceRuleTrial(trial, Infinity, () => isEnough(violations), share);
   return violations;
 }

@@ -30,8 +30,8 @@ class Switch implements MidRunRuleSwitch {
  * sample.
  */
 export class RunWithRuleSwitch {
-  /** Called after each simulation step, with the step's number and whether a process checked the switched protocol rule during it. */
-  onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
+  /** True if a process checked the switched rule during the step that ended last. Later observers of the run can read it in `onStep`. */
+  wasConsulted = false;
 
   /** The number of violations before the protocol rule was switched on. */
   private priorViolationCount = 0;
@@ -52,11 +52,13 @@ export class RunWithRuleSwitch {
       sample: () => undefined,
       checkResults: () => NO_CHECK_RESULTS,
     };
-    run.onStep = () => {
-      this.onStep?.(this.steps, live.wasConsulted);
-      this.steps++;
-      this.setSwitch();
-    };
+    run.observe({
+      onStep: () => {
+        this.wasConsulted = live.wasConsulted;
+        this.steps++;
+        this.setSwitch();
+      },
+    });
   }
 
   /** Returns a run at time 0 in which the protocol rule `rule` is always on, or always off. If `rule` is '', the scenario runs unchanged. */

@@ -86,10 +86,12 @@ export function buildSpaceTimeDiagram(
   if (from > 0 && run.world.now < from) run.advance(from - 1, Infinity);
   const items: SpaceTimeItem[] = [];
   const notes: SpaceTimeNote[] = [];
-  run.listener = (record) => {
-    const { kind } = record.event;
-    if (NOTABLE_KINDS.has(kind) || view.marksKind?.(kind) === true) notes.push(noteOf(record));
-  };
+  run.observe({
+    onRecord: (record) => {
+      const { kind } = record.event;
+      if (NOTABLE_KINDS.has(kind) || view.marksKind?.(kind) === true) notes.push(noteOf(record));
+    },
+  });
   const until = Math.min(to, known);
   const recordItem = (item: EventQueueItem, forecast: DeliveryForecast) =>
     items.push(itemOf(item, run.world, forecast, view));

@@ -34,7 +34,7 @@ function rehearsed(noted: (word: number) => number): {
   const run = started();
   const keyframes = new Keyframes(run);
   const replayCheck = new ReplayCheck();
-  run.listener = (record) => replayCheck.note(record, noted(run.world.fingerprint.short));
+  run.observe({ onRecord: (record) => replayCheck.note(record, noted(run.world.fingerprint.short)) });
   const selfTest = new ReplaySelfTest(2);
   while (keyframes.count <= KEYFRAMES) {
     must(

@@ -2,6 +2,7 @@ import { assert } from '../../base/assert.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { Keyframes } from './keyframes.ts';
 import type { ReplayCheck } from './replay-check.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import type { Run, RunChecker } from '../run/run.ts';
 
 /** The number of keyframes between two self-tests. A self-test replays one of their intervals. */
@@ -32,14 +33,16 @@ export class ReplaySelfTest {
     this.run = run;
     run.scenario = now.scenario;
     run.checker = memory;
-    run.listener = (record) => {
+    const onRecord = (record: TraceRecord) => {
       const isNewRecord = replayCheck.note(record, run.world.fingerprint.short);
       assert(
         !isNewRecord,
         `a replay went on to record ${record.n} at ${formatTimeToMs(record.at)}, which nothing has recorded`,
       );
     };
+    const stopObserving = run.observe({ onRecord });
     run.advance(now.world.now, now.world.handled - run.world.handled);
+    stopObserving();
     keyframes.forgetRead();
     // Compare fingerprints only if both traces are equally long: a sample or command at the final moment is not a queue item, and may have
     // happened in only one of the runs.

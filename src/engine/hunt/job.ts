@@ -127,7 +127,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
   const rareEvents = new RareEventCounter(scenario, true);
-  engine.onRecord = ({ event }) => rareEvents.observe(event);
+  engine.observe({ onRecord: ({ event }) => rareEvents.observe(event) });
   const coverageHits = trackFirstCoverageHits(engine);
   const finding = findingOf(engine, job);
   const link =

@@ -75,7 +75,7 @@ export function replayIncident(incident: Incident) {
     false,
   );
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => records.push(record);
+  engine.observe({ onRecord: (record) => records.push(record) });
   engine.advance(scenario.untilUs);
   if (engine.refusals.length > 0 && mayBeRefused !== true)
     throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);

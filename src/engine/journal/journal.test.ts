@@ -12,6 +12,7 @@ import {
 } from '../causes/testing.ts';
 import { CheckpointAgeLog } from '../figures/age-log.ts';
 import { RunMeter } from '../figures/meter.ts';
+import type { WriteEvent } from '../outcome/service.ts';
 import { WriteAndLagJournal } from './journal.ts';
 import { fakeTraceRecord } from './testing.ts';
 
@@ -24,11 +25,11 @@ type Write = readonly [at: number, us: number, how?: WriteResultKind | null];
 function journalOf(writes: readonly Write[] = []) {
   const { run } = atStart();
   const journal = new WriteAndLagJournal(50 * MS, new RunMeter(run));
-  journal.follow(run);
+  const tell = (event: WriteEvent) => [journal, journal.meter].forEach((each) => each.onWrite(event));
   let n = 0;
   for (const [request, [at, tookUs, how = 'acked']] of writes.entries()) {
-    run.onWrite?.({ is: 'began', n: n++, at, request, op: 'put', key: 'a' });
-    if (how !== null) run.onWrite?.({ is: 'ended', n: n++, at: at + tookUs, request, how, tookUs });
+    tell({ is: 'began', n: n++, at, request, op: 'put', key: 'a' });
+    if (how !== null) tell({ is: 'ended', n: n++, at: at + tookUs, request, how, tookUs });
   }
   return {
     run,
@@ -103,9 +104,9 @@ describe('a window', () => {
     const { run, journal, window } = journalOf();
     const first = run.world.traceLength - 10;
     for (let at = 0; at < 20; at++) {
-      journal.note(fakeTraceRecord(at, { kind: 'sink.wrote', key: 'k' }, { n: first + at }));
+      journal.onRecord(fakeTraceRecord(at, { kind: 'sink.wrote', key: 'k' }, { n: first + at }));
       if (at % 8 === 0)
-        journal.note(
+        journal.onRecord(
           fakeTraceRecord(at, { kind: 'region.split-proposed', splitKey: `s${at}` }, { n: first + at }),
         );
     }

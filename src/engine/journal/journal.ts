@@ -3,7 +3,8 @@ import type { ReplicatedRow, WriteAndLagWindow, WriteRow } from '../../model/jou
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Run } from '../run/run.ts';
+import type { WriteEvent } from '../outcome/service.ts';
+import type { Run, RunObserver } from '../run/run.ts';
 import { WriteLog } from './write-log.ts';
 import type { RunPosition } from './write-log.ts';
 import type { ReadHistory } from '../reads/history.ts';
@@ -33,32 +34,27 @@ type Numbered<T> = T & { readonly n: TraceRecord['n'] };
  * Records what clients and changefeeds experienced, write by write and checkpoint by checkpoint. The trace cannot serve for this: it keeps
  * only its newest records, which a busy run fills in a tenth of a second.
  */
-export class WriteAndLagJournal {
+export class WriteAndLagJournal implements RunObserver {
   readonly causes = new WaitCauseLog();
   private copies: Numbered<ReplicatedRow>[] = [];
   private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
 
   constructor(
     readonly waitsUs: number,
+    /** The journal only reads the meter, which must observe the run itself. */
     readonly meter: RunMeter,
     /** The history of reads; null in a run without read clients, and in a copy of the run that continues independently. */
     readonly reads: ReadHistory | null = null,
     readonly writes = new WriteLog(),
   ) {}
 
-  /** Subscribes to the run's writes and steps. The run's record listener must pass new records to `note`. */
-  follow(run: Run): void {
-    run.onStep = () => this.meter.onStep(run);
-    run.onWrite = (event) => {
-      this.writes.noteWrite(event);
-      this.meter.writes.note(event);
-    };
+  onWrite(event: WriteEvent): void {
+    this.writes.noteWrite(event);
   }
 
-  note(record: TraceRecord): void {
+  onRecord(record: TraceRecord): void {
     const { n, at, by, event } = record;
     this.writes.note(record);
-    this.meter.note(record);
     if (event.kind === 'region.split-proposed') this.splits.push({ n, at, key: event.splitKey });
     if (event.kind !== 'sink.wrote') return;
     this.copies.push({ n, at, process: by, key: event.key });

@@ -47,7 +47,7 @@ export function simulateLayoutFailure(
   if (!engineResult.ok) return engineResult;
   const engine = engineResult.value;
   const writes = new AckedWrites(engine.doc);
-  engine.onRecord = (record) => writes.note(record);
+  engine.observe({ onRecord: (record) => writes.note(record) });
   engine.expectCommands(true);
   engine.advance(LAYOUT_FAILURE_AT);
   const moved = whyPlacementDiffers(job.layout, engine.frame());

@@ -34,7 +34,7 @@ function playRest(job: LayoutJob, zone: ZoneId): LayoutJobResult {
   engine.advance(LAYOUT_FAILURE_AT);
   const reportBefore = engine.report();
   const writes = new AckedWrites(engine.doc);
-  engine.onRecord = (record) => writes.note(record);
+  engine.observe({ onRecord: (record) => writes.note(record) });
   engine.advance(2 * LAYOUT_FAILURE_AT);
   const reportAfter = engine.report();
   const cities = citiesOf(job.layout);

@@ -20,7 +20,7 @@ import type { CheckTotals } from './effects.ts';
 import { computeFigures } from '../../model/figure-table.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
-import { attachMeter, RunMeter } from '../figures/meter.ts';
+import { RunMeter } from '../figures/meter.ts';
 import { ReadsMeter } from '../reads/index.ts';
 
 /** A scenario with the result of its run. Both a report and a frame have these fields. */
@@ -74,8 +74,9 @@ export class PairedRunComparison {
     const [a, b] = this.runs;
     const from = firstDivergenceOf(a.scenario, b.scenario);
     if (from > this.until) return [];
-    const sharedMeter = from > 0 ? attachMeter(new RunMeter(a), a) : null;
-    if (from > 0) {
+    const sharedMeter = from > 0 ? new RunMeter(a) : null;
+    if (sharedMeter !== null) {
+      a.observe(sharedMeter);
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
     const waitThresholdUs = Math.max(a.watch.thresholds.waitsUs, b.watch.thresholds.waitsUs);
@@ -97,10 +98,11 @@ export class PairedRunComparison {
     if (pair > 0) run.world.reroll(pair);
     const from = shared === null ? 0 : run.world.now + 1;
     shared?.truncate(run);
-    const meter = attachMeter(shared ?? new RunMeter(run), run);
+    const meter = shared ?? new RunMeter(run);
+    run.observe(meter);
     meter.sample(run);
     const reads = hasReadWorkloads(run.scenario) ? new ReadsMeter(run) : null;
-    run.onSampled = () => void reads?.sample();
+    run.observe({ onSample: () => void reads?.sample() });
     while (run.advance(this.until, this.itemsMax) >= this.itemsMax) yield;
     const { now } = run.world;
     if (pair === 0) this.figures.push(computeFigures(meter.stretch(run, 0, now)));

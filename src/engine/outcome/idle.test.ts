@@ -19,10 +19,12 @@ const PUT = { do: 'put', key: 'a', value: 'late' } as const;
 function recordsOf(scenario: ScenarioDoc): TraceRecord[] {
   const records: TraceRecord[] = [];
   const engine = engineOf(scenario, false);
-  engine.onRecord = (record) => {
-    if (['run.drained', 'raw.proposed', 'txn.commit-proposed'].includes(record.event.kind))
-      records.push(record);
-  };
+  engine.observe({
+    onRecord: (record) => {
+      if (['run.drained', 'raw.proposed', 'txn.commit-proposed'].includes(record.event.kind))
+        records.push(record);
+    },
+  });
   engine.advance(scenario.untilUs);
   return records;
 }
@@ -99,7 +101,7 @@ describe('a run that has drained is the replay of its document', () => {
     const heard: string[] = [];
     engine.advance(5 * S);
     expect(engine.drained).toBe(true);
-    engine.onRecord = ({ event }) => heard.push(event.kind);
+    engine.observe({ onRecord: ({ event }) => heard.push(event.kind) });
     expect(engine.act(PUT).ok).toBe(true);
     expect([engine.drained, engine.at, heard]).toEqual([false, 5 * S, ['command.applied', 'client.invoked']]);
     engine.advance(9 * S);

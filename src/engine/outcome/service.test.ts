@@ -103,7 +103,7 @@ test('an abort by a conflict is an answer, and transactions have reads', () => {
     false,
   );
   let aborted = 0;
-  engine.onRecord = ({ event }) => (aborted += event.kind === 'txn.aborted' ? 1 : 0);
+  engine.observe({ onRecord: ({ event }) => (aborted += event.kind === 'txn.aborted' ? 1 : 0) });
   engine.advance(1_500_000);
   const { outcome, latency } = engine.report();
   expect(aborted).toBeGreaterThan(10);

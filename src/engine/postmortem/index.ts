@@ -10,7 +10,6 @@ import type { PostmortemRequest } from '../../scenario/write-up/source.ts';
 import type { Refusal } from '../api.ts';
 import { startRun } from '../run/start.ts';
 import { playedTryOf } from '../tries/played-try.ts';
-import { RecordedRun } from '../tries/recorded-run.ts';
 import { Reference } from '../tries/reference.ts';
 import { detectionOf } from './detection.ts';
 import { followUpsOf } from './follow-ups.ts';
@@ -53,7 +52,7 @@ export function* investigate(
   if (!run.ok) return run;
   const { scenario, world } = run.value;
   const toggled = request.toggled ?? suggestedTogglesOf(scenario, until);
-  const recorder = new IncidentRecorder(new RecordedRun(run.value));
+  const recorder = new IncidentRecorder(run.value);
   const { roles, snapshots, beforeIncident } = yield* withProgress(
     play(recorder, toggled, until),
     0,

@@ -19,8 +19,14 @@ type Facts = Pick<Postmortem, 'timeline' | 'incidents' | 'skips' | 'until'>;
 /** Returns the Timeline's tracks for each stretch of a run in which things happened. */
 export function picturesOf(facts: Facts, { run, recorder, criteria }: PlayedRun): Tracks[] {
   const { scenario } = run;
-  const { journal, tracks, recorded } = recorder;
-  const sources = { scenario, recorder: tracks, journal, analysis: recorded.analysis, until: facts.until };
+  const { journal, tracks } = recorder.past;
+  const sources = {
+    scenario,
+    recorder: tracks,
+    journal,
+    analysis: recorder.recorded.analysis,
+    until: facts.until,
+  };
   const skipping = skippedWaitsOf(scenario).flatMap(({ commands }) =>
     commands.map((each) => scenario.commands.indexOf(each)),
   );

@@ -9,13 +9,14 @@ import { HOLD_ELECTIONS } from '../../scenario/document/tries.ts';
 import { regionsHoldingBack } from '../causes/changefeed.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
 import { slowWritesCause } from '../causes/slow-writes.ts';
-import { WriteAndLagJournal } from '../journal/journal.ts';
+import { RunRecorder } from '../history/run-recorder.ts';
 import { mayChangeShortage } from '../outcome/shortages.ts';
+import type { WriteEvent } from '../outcome/service.ts';
+import type { Run, RunObserver } from '../run/run.ts';
 import { pdRegionOfKey } from '../servers/pd.ts';
 import { upstreamStores } from '../servers/regions.ts';
 import { storeProcess } from '../servers/stores.ts';
-import { TrackRecorder } from '../tracks/recorder.ts';
-import type { RecordedRun } from '../tries/recorded-run.ts';
+import { RecordedRun } from '../tries/recorded-run.ts';
 import { fromMs } from './numbers.ts';
 import { outagesOf, type WriteOutage } from './outages.ts';
 import { StoreLivenessLog } from './store-liveness.ts';
@@ -64,13 +65,13 @@ const KEPT_KINDS: ReadonlySet<TraceKind> = new Set([
 const KEPT_MAX = 20_000;
 
 /** Watches a run from its start, and keeps what an incident report needs and the run itself forgets. */
-export class IncidentRecorder {
+export class IncidentRecorder implements RunObserver {
+  readonly recorded: RecordedRun;
   /** The notable trace records. Of Raft's role changes, only those to leader are kept. */
   readonly records: TraceRecord[] = [];
   readonly waits: WaitPeriod[] = [];
-  /** The sources of the Timeline's picture. */
-  readonly journal: WriteAndLagJournal;
-  readonly tracks = new TrackRecorder();
+  /** The same record of the past that the page's chart and Timeline read. */
+  readonly past: RunRecorder;
   readonly liveness = new StoreLivenessLog();
   /** The run's replica shortages, in the order of `run.watch.shortages`. */
   readonly shortages: Shortage[] = [];
@@ -89,43 +90,33 @@ export class IncidentRecorder {
   private searchedAt: SimTime = 0;
   private changedAt: SimTime = -Infinity;
 
-  constructor(readonly recorded: RecordedRun) {
-    const { run, health, meter } = recorded;
-    const { tracks } = this;
-    const journal = new WriteAndLagJournal(run.watch.thresholds.waitsUs, meter);
-    this.journal = journal;
-    this.outcome = recorded.outcome();
+  constructor(run: Run) {
+    // This observer comes first, so that the health sample of `recorded` lists the waits that it has just found.
+    run.observe(this);
+    this.recorded = new RecordedRun(run, undefined, () => this.outcome);
+    this.past = new RunRecorder(run, this.recorded.meter);
+    run.observe(this.past);
+    this.outcome = this.recorded.outcome();
     for (const { store } of upstreamStores(run.world))
       for (const { isLeader, region } of store.replicas())
         if (isLeader) this.noteLeader(region.id, store.storeId, 0);
-    // The journal feeds the meter, so these listeners replace those of `recorded`.
-    journal.follow(run);
-    const { onWrite, onStep } = run;
-    run.onWrite = (event) => {
-      onWrite?.(event);
-      health.noteWrite(event);
-      const region =
-        event.is === 'began' ? pdRegionOfKey(encodeRawKey(event.key), 'upstream', run.world) : null;
-      if (region !== null) this.writtenAt.set(region.id, event.at);
-    };
-    run.onStep = () => {
-      onStep?.();
-      tracks.onStep(run);
-    };
-    run.listener = (record) => {
-      journal.note(record);
-      tracks.note(record);
-      if (mayChangeShortage(record.event)) this.replicasChangedAt = record.at;
-      if (KEPT_KINDS.has(record.event.kind)) this.note(record);
-    };
-    run.onSampled = () => {
-      journal.sample(run);
-      tracks.sample(run);
-      this.noteShortage();
-      this.liveness.sample(run);
-      if (this.isSearchDue) this.search();
-      health.sample(run, () => this.outcome);
-    };
+  }
+
+  onRecord(record: TraceRecord): void {
+    if (mayChangeShortage(record.event)) this.replicasChangedAt = record.at;
+    if (KEPT_KINDS.has(record.event.kind)) this.note(record);
+  }
+
+  onWrite(event: WriteEvent): void {
+    if (event.is !== 'began') return;
+    const region = pdRegionOfKey(encodeRawKey(event.key), 'upstream', this.recorded.run.world);
+    if (region !== null) this.writtenAt.set(region.id, event.at);
+  }
+
+  onSample(run: Run): void {
+    this.noteShortage();
+    this.liveness.sample(run);
+    if (this.isSearchDue) this.search();
   }
 
   /** The periods in which writes were unavailable, in order. */

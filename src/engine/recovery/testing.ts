@@ -38,7 +38,7 @@ export class QueryableTestRun {
 
   constructor(scenario: ScenarioDoc, untilS: number) {
     this.engine = engineOf(scenario, false);
-    this.engine.onRecord = (record) => this.records.push(record);
+    this.engine.observe({ onRecord: (record) => this.records.push(record) });
     this.engine.advance(untilS * SECOND_US);
   }
 

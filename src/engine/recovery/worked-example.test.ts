@@ -44,7 +44,7 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
   if (!started.ok) throw new Error(started.error);
   const run = started.value;
   const before: TraceRecord[] = [];
-  run.listener = (record) => before.push(record);
+  run.observe({ onRecord: (record) => before.push(record) });
   for (const [atS, reads, program] of TXNS) {
     run.advance(atS * SECOND_US, Infinity);
     const spec: TxnSpec = {
@@ -64,7 +64,7 @@ test('three transactions, a syncpoint at 10 s, a flush every 2 s, a slow table B
   const after = (way: RecoveryMethod | null) => {
     const copy = run.clone();
     const records = [...before];
-    copy.listener = (record) => records.push(record);
+    copy.observe({ onRecord: (record) => records.push(record) });
     if (way !== null)
       copy.scenario = {
         ...scenario,

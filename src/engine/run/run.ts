@@ -1,4 +1,5 @@
 import { assert } from '../../base/assert.ts';
+import { ObserverList } from '../../base/observer-list.ts';
 import type { RunState } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -8,14 +9,29 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { judgeRecoveryCheck } from '../liveness/index.ts';
 import { isIdleWithNoCommandsLeft, targetHasAllWrites, nextIdleState } from '../outcome/idle.ts';
-import type { WriteListener } from '../outcome/service.ts';
+import type { WriteEvent, WriteListener } from '../outcome/service.ts';
 import { ScheduleRunner } from './schedule-runner.ts';
 import type { CheckResults } from '../analysis/check-results.ts';
 import { SAMPLE_INTERVAL_US } from './rates.ts';
 import { updatePlanRehearsalStatus } from './rehearsal.ts';
 import type { RunMonitors } from './monitors.ts';
 
-/** Observes a run's trace and checks its guarantees. The checker is not part of the run's state. */
+/** What an observer of a run can be told. An observer may halt the run, but never changes its trace. */
+export interface RunObserver {
+  /** Called with each trace record, before the checker sees it. */
+  onRecord?(record: TraceRecord): void;
+  /** Called when a write begins, is first retried, or ends. */
+  onWrite?(event: WriteEvent): void;
+  /** Called each time that the run has sampled its metrics. */
+  onSample?(run: Run): void;
+  /** Called after each queue item, command and sample. */
+  onStep?(run: Run): void;
+}
+
+/**
+ * Checks a run's guarantees. Unlike an observer, it adds violations to the trace, so a run has at most one. The checker is not part of the
+ * run's state.
+ */
 export interface RunChecker {
   /**
    * Called with each record in order; returns events to append after it. `complete` names a changefeed whose target has every write as of
@@ -40,7 +56,7 @@ export interface RestorableRunState {
 }
 
 /**
- * A run at one moment: the world, the document's remaining schedule, and the observers. `clone()` gives an independent copy. Events happen
+ * A run at one moment: the world, the document's remaining schedule, and the monitors. `clone()` gives an independent copy. Events happen
  * one at a time, in an order that does not depend on how `advance` is called:
  *
  *     items of the world at T ──▶ sample at T ──▶ changefeeds, churn, commands at T, each followed by its items
@@ -51,18 +67,16 @@ export class Run {
   readonly watch: RunMonitors;
   readonly schedule: ScheduleRunner;
   state: RunState = 'running';
-  /** The observer that checks the run; null if no checks run. */
+  /** Null if no checks run. */
   checker: RunChecker | null = null;
-  /** Called with each trace record; not part of the state. */
-  listener: ((record: TraceRecord) => void) | null = null;
-  /** Called each time that the run has sampled its metrics. Not part of the run's saved state. */
-  onSampled: (() => void) | null = null;
-  /** Called after each item, command and sample; not part of the state. */
-  onStep: (() => void) | null = null;
-  /** Called when a write begins, is first retried, or ends; not part of the state. */
-  onWrite: WriteListener | null = null;
   /** True if the caller will add commands, so that the run must not drain yet. Not part of the state. */
   expectsCommands = false;
+  private readonly observers = new ObserverList<RunObserver>({
+    onRecord: [],
+    onWrite: [],
+    onSample: [],
+    onStep: [],
+  });
   private halted = false;
   private nextSampleAt: SimTime = SAMPLE_INTERVAL_US;
 
@@ -76,12 +90,22 @@ export class Run {
     this.world = world;
     this.watch = watch;
     this.schedule = schedule;
-    world.onRecord = (record) => this.onRecord(record);
-    world.onRequest = (event) => watch.service.onRequest(event, world, this.tell);
-    world.onHandled = () => {
-      this.mindMemory();
-      this.onStep?.();
-    };
+    world.observe({
+      onRecord: (record) => this.onRecord(record),
+      onRequest: (event) => watch.service.onRequest(event, world, this.tell),
+      onHandled: () => {
+        this.mindMemory();
+        this.endStep();
+      },
+    });
+  }
+
+  /**
+   * Adds an observer, and returns a function that removes it. Observers are called in the order in which they were added. They are not
+   * part of the state: a clone has none, and a run that is restored in place keeps its own.
+   */
+  observe(observer: RunObserver): () => void {
+    return this.observers.add(observer);
   }
 
   /** The time of the newest sample; 0 before the first. */
@@ -115,7 +139,7 @@ export class Run {
     return handledCount;
   }
 
-  /** Makes `advance` return after the current item. Listeners call this when they have seen enough. */
+  /** Makes `advance` return after the current item. Observers call this when they have seen enough. */
   halt(): void {
     this.halted = true;
     this.world.stopRequested = true;
@@ -136,7 +160,7 @@ export class Run {
     const { schedule, watch } = this;
     schedule.performNext(this.scenario, this.world, watch.progress);
     if (schedule.isContinued && watch.rest.drained) watch.rest = { ...watch.rest, drained: false };
-    this.onStep?.();
+    this.endStep();
   }
 
   get parts(): RestorableRunState {
@@ -194,15 +218,15 @@ export class Run {
       schedule.recoveryCheck = judgeRecoveryCheck(schedule.recoveryCheck, this);
     this.nextSampleAt += SAMPLE_INTERVAL_US;
     this.checker?.sample(this);
-    this.onSampled?.();
-    this.onStep?.();
+    for (const each of this.observers.having.onSample) each.onSample(this);
+    this.endStep();
   }
 
   private onRecord(record: TraceRecord): void {
     const { watch, world, scenario } = this;
     watch.service.observe(record.event, world, this.tell);
     const isDrained = watch.observe(record) && this.drainsNow();
-    this.listener?.(record);
+    for (const each of this.observers.having.onRecord) each.onRecord(record);
     for (const event of this.checker?.observe(record, isDrained ? null : this.completedBy(record)) ??
       NO_EVENTS) {
       world.trace('', event);
@@ -212,7 +236,13 @@ export class Run {
     if (this.schedule.follow(watch.progress, record)) world.stopRequested = true;
   }
 
-  private readonly tell: WriteListener = (event) => this.onWrite?.(event);
+  private readonly tell: WriteListener = (event) => {
+    for (const each of this.observers.having.onWrite) each.onWrite(event);
+  };
+
+  private endStep(): void {
+    for (const each of this.observers.having.onStep) each.onStep(this);
+  }
 
   private drainsNow(): boolean {
     const { watch } = this;

@@ -100,9 +100,11 @@ test('a reader leaves alone what another changefeed writes to its topic in anoth
 test('a new writer goes on with the next file, and none is overwritten', () => {
   const engine = engineOf(withLighterLoad(storyOf('storage-sink'), 5), false);
   const puts: string[] = [];
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'storage.put' && event.keys.length > 0) puts.push(event.path);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'storage.put' && event.keys.length > 0) puts.push(event.path);
+    },
+  });
   engine.advance(40 * S);
   expect(new Set(puts).size).toBe(puts.length);
   const numbers = puts.map((path) => Number(/CDC(\d{20})\.csv$/.exec(path)?.[1]));
@@ -118,9 +120,11 @@ test('the sum in a database is off from when a new writer begins until it has pa
   const engine = engineOf(storyOf('sql-sink'), false);
   const off: number[] = [];
   let againAt = 0;
-  engine.onRecord = ({ at, event }) => {
-    if (event.kind === 'span.table-state' && event.state === 'Replicating') againAt = at;
-  };
+  engine.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'span.table-state' && event.state === 'Replicating') againAt = at;
+    },
+  });
   for (let at = S; !engine.ended; at += 10_000) {
     engine.advance(at);
     const balances = targetOf(engine).balances;
@@ -145,11 +149,13 @@ test('a database that commits and cannot say so has the rows already: the change
   );
   const reasons: string[] = [];
   let writer = '';
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'changefeed.state-changed') reasons.push(formatStatement(event.reason, english));
-    if (event.kind === 'sink.sent') writer = event.capture.replace(/#.*/, '');
-    if (event.kind === 'sql.committed') committed = true;
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'changefeed.state-changed') reasons.push(formatStatement(event.reason, english));
+      if (event.kind === 'sink.sent') writer = event.capture.replace(/#.*/, '');
+      if (event.kind === 'sql.committed') committed = true;
+    },
+  });
   let committed = false;
   while (!committed) engine.step('event');
   const cut = { do: 'fault', id: 'cut', fault: 'cut-link', with: { from: writer, to: 'mysql-1' } } as const;
@@ -181,9 +187,11 @@ test('a queue that is away makes the changefeed warn, and nothing is lost', () =
     false,
   );
   const states: string[] = [];
-  engine.onRecord = ({ event }) => {
-    if (event.kind === 'changefeed.state-changed') states.push(event.state);
-  };
+  engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'changefeed.state-changed') states.push(event.state);
+    },
+  });
   engine.advance(60 * S);
   expect(states).toEqual(['normal', 'warning', 'normal']);
   expect(engine.drained).toBe(true);
@@ -203,9 +211,11 @@ test('a second cluster that is away for long makes the changefeed say so, and wa
     false,
   );
   const states: (readonly [number, string])[] = [];
-  engine.onRecord = ({ at, event }) => {
-    if (event.kind === 'changefeed.state-changed') states.push([Math.round(at / S), event.state]);
-  };
+  engine.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'changefeed.state-changed') states.push([Math.round(at / S), event.state]);
+    },
+  });
   engine.advance(90 * S);
   expect(states[1]).toEqual([expect.closeTo(43, -0.5), 'pending']);
   expect(states.at(-1)?.[1]).toBe('normal');

@@ -127,7 +127,9 @@ describe('the object store', () => {
 test('restarts back off from 20 ms to 5 s', () => {
   const run = StreamingTestRun.of(streamingClusterSpec([accounts])).to(0.5);
   const atMs: number[] = [];
-  run.engine.onRecord = ({ at, event }) => event.kind === 'stream.opening' && atMs.push(at / 1_000);
+  run.engine.observe({
+    onRecord: ({ at, event }) => event.kind === 'stream.opening' && atMs.push(at / 1_000),
+  });
   run.do('kill process=mv-compute-1').to(17);
   expect(atMs.length).toBeGreaterThan(10);
   for (const [i, at] of atMs.slice(1).entries()) {

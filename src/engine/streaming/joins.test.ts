@@ -26,9 +26,11 @@ test('joins of many pairs work in small portions, and each counts every pair', (
   if (!scenario.ok) throw new Error(scenario.error);
   const run = new StreamingTestRun(scenario.value);
   const chunks: number[] = [];
-  run.engine.onRecord = ({ event }) => {
-    if (event.kind === 'stream.took' && event.view === 'j1') chunks.push(event.rows);
-  };
+  run.engine.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'stream.took' && event.view === 'j1') chunks.push(event.rows);
+    },
+  });
   run.to(10);
   // One side of the join arrives whole and matches nothing. Each row of the other side then matches all its rows.
   const [, largest = Infinity] = chunks.toSorted((a, b) => b - a);

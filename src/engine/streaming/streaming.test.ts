@@ -80,10 +80,12 @@ test('the age of a view counts from the watermark that covers what it has commit
   const run = StreamingTestRun.of(streamingClusterSpec([accounts]));
   const stood = new Map<unknown, number>();
   let position: unknown;
-  run.engine.onRecord = ({ at, event }) => {
-    if (event.kind === 'queue.watermark' && !stood.has(event.ts)) stood.set(event.ts, at);
-    if (event.kind === 'stream.committed') [position] = event.position;
-  };
+  run.engine.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'queue.watermark' && !stood.has(event.ts)) stood.set(event.ts, at);
+      if (event.kind === 'stream.committed') [position] = event.position;
+    },
+  });
   expect(run.to(4.9).view('accounts').ageUs).toBe(run.engine.at - (stood.get(position) ?? NaN));
 });
 

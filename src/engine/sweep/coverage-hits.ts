@@ -7,10 +7,12 @@ export function trackFirstCoverageHits(
   onEach?: (reached: CoverageHit) => void,
 ): ReadonlyMap<CoveragePointId, CoverageHit> {
   const firstHits = new Map<CoveragePointId, CoverageHit>();
-  engine.onSometimes = (mark, process, region, at) => {
-    const coverageHit = { mark, process, region, at };
-    if (!firstHits.has(mark)) firstHits.set(mark, coverageHit);
-    onEach?.(coverageHit);
-  };
+  engine.observe({
+    onSometimes: (mark, process, region, at) => {
+      const coverageHit = { mark, process, region, at };
+      if (!firstHits.has(mark)) firstHits.set(mark, coverageHit);
+      onEach?.(coverageHit);
+    },
+  });
   return firstHits;
 }

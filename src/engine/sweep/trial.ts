@@ -109,10 +109,12 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
   const engine = engineResult.value;
   const rareEventCounter = new RareEventCounter(given, options.nemesis);
   const marks = trackFirstCoverageHits(engine, (reached) => nemesis?.onMark(reached));
-  engine.onRecord = (record) => {
-    rareEventCounter.observe(record.event);
-    nemesis?.observe(record);
-  };
+  engine.observe({
+    onRecord: (record) => {
+      rareEventCounter.observe(record.event);
+      nemesis?.observe(record);
+    },
+  });
 
   let isCutShort = false;
   const failure = catchingBugs(scenario, judgedScenario, engine, () => {

@@ -27,19 +27,21 @@ export function measureZoneLoss(seed: number, config: SystemConfig): ZoneLoss {
   const engine = must(engineResult.ok ? engineResult.value : null, 'the first story');
   let [waited, lagged, answered, published] = [lostAt, lostAt, lostAt, lostAt];
   let [calmMs, checkpointMs] = [0, 0];
-  engine.onRecord = ({ at, event }) => {
-    if (event.kind === 'client.failed' || event.kind === 'client.unknown') waited = at;
-    else if (event.kind === 'client.acked') {
-      answered = at;
-      if (event.latencyUs > electionTimeoutUs / 10) waited = Math.max(waited, at);
-    } else if (event.kind === 'changefeed.checkpoint') {
-      // The lag is largest just before the checkpoint moves.
-      const lagMs = physicalMs(event.pdNow) - checkpointMs;
-      [published, checkpointMs] = [at, physicalMs(event.checkpoint)];
-      if (at > lostAt && lagMs > 1.5 * calmMs) lagged = at;
-      else if (at <= lostAt && at > (2 * lostAt) / 3) calmMs = Math.max(calmMs, lagMs);
-    }
-  };
+  engine.observe({
+    onRecord: ({ at, event }) => {
+      if (event.kind === 'client.failed' || event.kind === 'client.unknown') waited = at;
+      else if (event.kind === 'client.acked') {
+        answered = at;
+        if (event.latencyUs > electionTimeoutUs / 10) waited = Math.max(waited, at);
+      } else if (event.kind === 'changefeed.checkpoint') {
+        // The lag is largest just before the checkpoint moves.
+        const lagMs = physicalMs(event.pdNow) - checkpointMs;
+        [published, checkpointMs] = [at, physicalMs(event.checkpoint)];
+        if (at > lostAt && lagMs > 1.5 * calmMs) lagged = at;
+        else if (at <= lostAt && at > (2 * lostAt) / 3) calmMs = Math.max(calmMs, lagMs);
+      }
+    },
+  });
   engine.advance(untilUs);
   const goesOn = Math.min(answered, published) > untilUs - electionTimeoutUs;
   return {

@@ -3,7 +3,7 @@ import type { Epoch } from '../../model/streaming/spec.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { Run } from '../run/run.ts';
+import type { Run, RunObserver } from '../run/run.ts';
 import { RegionLog } from './region-log.ts';
 import { RegionSamples } from './region-samples.ts';
 import { ServerLog } from './server-log.ts';
@@ -15,7 +15,7 @@ const LIMIT_EVERY_US = 5 * US_PER_S;
 const EPOCHS_MAX = 40_000;
 
 /** Records the history that only the Timeline needs. It sees each record and each sample once, and is not part of any keyframe. */
-export class TrackRecorder {
+export class TrackRecorder implements RunObserver {
   readonly regions = new RegionLog();
   readonly servers = new ServerLog();
   /** The committed epochs of each view, keyed by `cluster/view`. */
@@ -25,7 +25,7 @@ export class TrackRecorder {
 
   constructor(readonly samples = new RegionSamples()) {}
 
-  note({ at, by, event }: TraceRecord): void {
+  onRecord({ at, by, event }: TraceRecord): void {
     switch (event.kind) {
       case 'raft.role-changed':
         if (clusterOf(by) !== 'upstream') return;
@@ -59,15 +59,15 @@ export class TrackRecorder {
     }
   }
 
-  /** Reads whatever the records of this step have changed. Call after each queue item, command and sample. */
+  /** Reads whatever the records of this step have changed. */
   onStep(run: Run): void {
     if (this.regions.isStale) this.regions.update(run.world);
     if (this.areServersStale) this.servers.update(run);
     this.areServersStale = false;
   }
 
-  /** Call after each of the run's samples. Samples that a replay repeats are ignored. */
-  sample(run: Run): void {
+  /** Samples that a replay repeats are ignored. */
+  onSample(run: Run): void {
     const { now } = run.world;
     if (now <= this.sampledAt) return;
     this.sampledAt = now;

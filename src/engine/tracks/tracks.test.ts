@@ -34,7 +34,7 @@ const regionOf = ({ regions }: Tracks, id: number) =>
 describe('a run with a split, a merge, a dead capture and a dead store', () => {
   const engine = engineOf(TOUR);
   const records: TraceRecord[] = [];
-  engine.onRecord = (record) => void records.push(record);
+  engine.observe({ onRecord: (record) => void records.push(record) });
   engine.advance(14 * S);
   const tracksOf = (range: TimeRange) =>
     engine.tracks({ ...range, columns: 1_000, lag: engine.worstLag(range.from, range.to, null) });
@@ -124,12 +124,9 @@ describe('a run with a split, a merge, a dead capture and a dead store', () => {
 test('samples beyond their memory limit are merged, and keep every peak and every write', () => {
   const [small, whole] = [new TrackRecorder(new RegionSamples(12_000)), new TrackRecorder()];
   const run = orThrow(startRun(TOUR, true));
-  run.listener = (record) => [small, whole].forEach((each) => each.note(record));
-  run.onStep = () => [small, whole].forEach((each) => each.onStep(run));
-  run.onSampled = () => {
-    for (const each of [small, whole]) each.sample(run);
-    expect(small.samples.bytes).toBeLessThanOrEqual(12_000);
-  };
+  run.observe(small);
+  run.observe(whole);
+  run.observe({ onSample: () => expect(small.samples.bytes).toBeLessThanOrEqual(12_000) });
   run.advance(14 * S, Infinity);
   const summaryOf = ({ samples }: TrackRecorder) => {
     const cells = samples

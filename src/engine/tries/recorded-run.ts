@@ -30,6 +30,8 @@ export class RecordedRun {
   constructor(
     readonly run: Run,
     from?: RecordedRun,
+    /** Returns the outcome from which a health sample lists the current waits. Without it, the samples list none. */
+    private sampledOutcome?: () => Outcome,
   ) {
     const analysis = from?.analysis.clone() ?? new RunAnalysis(run.scenario, false);
     this.analysis = analysis;
@@ -40,18 +42,16 @@ export class RecordedRun {
       sample: () => analysis.sample(run),
       checkResults: () => analysis.checkResults(run.world.now),
     };
-    run.listener = (record) => {
-      const { event } = record;
-      this.meter.note(record);
-      this.hasTimedOut ||=
-        event.kind === 'pd.elected' || (event.kind === 'raft.role-changed' && event.role === 'pre-candidate');
-    };
-    run.onWrite = (event) => {
-      this.meter.writes.note(event);
-      this.health.noteWrite(event);
-    };
-    run.onStep = () => this.meter.onStep(run);
-    run.onSampled = () => this.health.sample(run);
+    run.observe(this.meter);
+    run.observe({
+      onRecord: ({ event }) => {
+        this.hasTimedOut ||=
+          event.kind === 'pd.elected' ||
+          (event.kind === 'raft.role-changed' && event.role === 'pre-candidate');
+      },
+      onWrite: (event) => this.health.noteWrite(event),
+      onSample: () => this.health.sample(run, this.sampledOutcome),
+    });
   }
 
   /** Returns a copy of the run that continues with `scenario`. The copy's meter counts writes from now on. */
@@ -65,7 +65,7 @@ export class RecordedRun {
   watchClosely(): void {
     const { run } = this;
     if (hasReadWorkloads(run.scenario)) this.reads = new ReadsMeter(run);
-    run.onSampled = () => this.health.sample(run, () => this.outcomeWithWaitsNoted());
+    this.sampledOutcome = () => this.outcomeWithWaitsNoted();
   }
 
   outcome(ctx?: CauseSearchContext): Outcome {

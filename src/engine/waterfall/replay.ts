@@ -44,8 +44,7 @@ export class WriteReplay {
   ) {
     this.waits = new WaitClassifier(id.request);
     this.run = core.copyAt(id.at - 1);
-    this.run.onWrite = (event) => this.noteWrite(event);
-    this.run.listener = (record) => this.note(record);
+    this.run.observe({ onWrite: (event) => this.noteWrite(event), onRecord: (record) => this.note(record) });
   }
 
   /** Handles at most `itemsMax` items. Returns true once the write has ended or the replay has reached `until`. */

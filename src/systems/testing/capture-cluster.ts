@@ -250,7 +250,7 @@ export class Bench {
   readonly traced: TraceEvent[] = [];
 
   constructor(readonly world: World) {
-    world.onRecord = (record) => this.traced.push(record.event);
+    world.observe({ onRecord: (record) => this.traced.push(record.event) });
   }
 
   /** Runs until simulated time `untilUs`. */

@@ -189,9 +189,11 @@ function build(): { world: World; finished: EventOf<'workload.finished'>[] } {
   }
   world.addProcess({ ...base, id: 'client-1', kind: 'client', zone: 'az-1', actor });
   const finished: EventOf<'workload.finished'>[] = [];
-  world.onRecord = (record: TraceRecord): void => {
-    if (record.event.kind === 'workload.finished') finished.push(record.event);
-  };
+  world.observe({
+    onRecord: (record: TraceRecord): void => {
+      if (record.event.kind === 'workload.finished') finished.push(record.event);
+    },
+  });
   return { world, finished };
 }
 

@@ -207,9 +207,11 @@ describe('three members of etcd', () => {
     const group = etcdGroup(3);
     const { world } = group;
     const ended: number[] = [];
-    world.onRecord = ({ event, at }) => {
-      if (event.kind === 'etcd.lease-expired') ended.push(at);
-    };
+    world.observe({
+      onRecord: ({ event, at }) => {
+        if (event.kind === 'etcd.lease-expired') ended.push(at);
+      },
+    });
     group.run(500_000);
     world.external(() => world.kill('pd-1'));
     group.run(2_000_000);

@@ -63,10 +63,11 @@ export function clusterWithListener(options: MiniOptions): {
   });
   const checks = createChecks(['resolved-ts-safety', 'causality']);
   const violations: Violation[] = [];
-  cluster.world.onRecord = (record) => {
-    cluster.trace.push(record);
-    for (const check of checks) check.observe(record, (v) => violations.push(v));
-  };
+  cluster.world.observe({
+    onRecord: (record) => {
+      for (const check of checks) check.observe(record, (v) => violations.push(v));
+    },
+  });
   return { c: cluster, ear: listener, violations };
 }
 

@@ -140,7 +140,7 @@ export class MiniCluster {
     const rules = { off: options.off ?? [] };
     const regions = bootstrapRegions(options.replicas ?? count, options.splitKeys ?? []);
     this.world = new World({ seed, net: config.net, disk: config.disk });
-    this.world.onRecord = (record) => this.trace.push(record);
+    this.world.observe({ onRecord: (record) => this.trace.push(record) });
     const pd = new PdActor({
       process: 'pd-1',
       cluster: 'upstream',

@@ -28,10 +28,11 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
   });
   const violations: Violation[] = [];
   const checks = createChecks();
-  cluster.world.onRecord = (record) => {
-    cluster.trace.push(record);
-    for (const check of checks) check.observe(record, (violation) => violations.push(violation));
-  };
+  cluster.world.observe({
+    onRecord: (record) => {
+      for (const check of checks) check.observe(record, (violation) => violations.push(violation));
+    },
+  });
   const { world } = cluster;
   const downProcesses = new Set<string>();
   cluster.run(1.2);

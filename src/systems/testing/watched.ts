@@ -8,12 +8,13 @@ import type { MiniOptions } from './mini-cluster.ts';
 export function checkedCluster(options: MiniOptions): MiniCluster {
   const cluster = new MiniCluster(options);
   const checks = createChecks();
-  cluster.world.onRecord = (record) => {
-    cluster.trace.push(record);
-    for (const check of checks)
-      check.observe(record, (violation) => {
-        throw new Error(formatStatement(violation.says, english));
-      });
-  };
+  cluster.world.observe({
+    onRecord: (record) => {
+      for (const check of checks)
+        check.observe(record, (violation) => {
+          throw new Error(formatStatement(violation.says, english));
+        });
+    },
+  });
   return cluster;
 }

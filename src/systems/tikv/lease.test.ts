@@ -24,9 +24,11 @@ test('a leader renews its lease though nobody reads or writes, until it sleeps',
 function readingAlone(c: MiniCluster, stores: readonly StoreId[]): number[] {
   const copy = c.world.clone();
   const alone: number[] = [];
-  copy.onRecord = ({ event }) => {
-    if (event.kind === 'raft.lease-read') alone.push(event.store);
-  };
+  copy.observe({
+    onRecord: ({ event }) => {
+      if (event.kind === 'raft.lease-read') alone.push(event.store);
+    },
+  });
   for (const store of stores) {
     const epoch = c.regionOn(store, 1)?.epoch;
     if (epoch === undefined) continue;

@@ -22,10 +22,11 @@ function start(options: MiniOptions = {}): { c: MiniCluster; violations: Violati
   });
   const violations: Violation[] = [];
   const checks = createChecks();
-  c.world.onRecord = (record) => {
-    c.trace.push(record);
-    for (const check of checks) check.observe(record, (violation) => violations.push(violation));
-  };
+  c.world.observe({
+    onRecord: (record) => {
+      for (const check of checks) check.observe(record, (violation) => violations.push(violation));
+    },
+  });
   c.run(2);
   return { c, violations };
 }

@@ -12,9 +12,11 @@ function violated(off: readonly string[], seed: number): string[] {
   const c = new MiniCluster({ seed, splitKeys: ['zz'], workloads: [counter(6, 400)], off });
   const checks = createChecks();
   const found = new Set<string>();
-  c.world.onRecord = (record) => {
-    for (const check of checks) check.observe(record, (violation) => found.add(violation.check));
-  };
+  c.world.observe({
+    onRecord: (record) => {
+      for (const check of checks) check.observe(record, (violation) => found.add(violation.check));
+    },
+  });
   c.world.external(() => {
     c.world.beginFault('far-pd', [
       { type: 'link-slow', from: 'az:az-2', to: 'pd-1', addUs: 100_000 },

@@ -15,11 +15,13 @@ const nameOf = ([kind, name]: readonly [string, ...unknown[]]) => (typeof name =
 /** Records the trace and the messages into `run` while the experiment plays. */
 export function observe(rig: Rig, run: RawRun): void {
   const openWrites = new Map<string, Write>();
-  rig.engine.onRecord = ({ event }) => {
-    observeClient(event, rig.now, run, openWrites);
-    observeStores(event, rig, run);
-    observeControlPlane(event, rig, run);
-  };
+  rig.engine.observe({
+    onRecord: ({ event }) => {
+      observeClient(event, rig.now, run, openWrites);
+      observeStores(event, rig, run);
+      observeControlPlane(event, rig, run);
+    },
+  });
   rig.watchMessages((_from, _to, message) => {
     if (message.kind !== 'raft.batch' || rig.now > run.counted[1]) return;
     for (const item of (message as RaftBatch).items)

@@ -151,7 +151,7 @@ export function playTicdc(experiment: TicdcExperiment, seed: number): TicdcRun &
     holders: [],
   };
   const observe = observer(run, rig);
-  engine.onRecord = ({ at, event }) => observe(at / US_PER_S - zero, event);
+  engine.observe({ onRecord: ({ at, event }) => observe(at / US_PER_S - zero, event) });
   let roles: ReturnType<typeof rolesOf> = {};
   const act = (line: string) =>
     rig.act(line.replaceAll(/<(.+?)>/g, (_, role: string) => String(must(roles[role], role))));

@@ -75,7 +75,7 @@ export class Observer {
     /** The experiment's name of each client, by its process. */
     private readonly clients: ReadonlyMap<string, string>,
   ) {
-    rig.engine.onRecord = ({ event }) => this.onEvent(event);
+    rig.engine.observe({ onRecord: ({ event }) => this.onEvent(event) });
     rig.watchMessages((from, to, message) => this.onSend(from, to, message));
   }
 

@@ -111,9 +111,11 @@ test('it strikes in the very moment of a transfer, and the document replays that
     if (!trial.ok) throw new Error(trial.error);
     const scenario = must(trial.value.scenario, 'its document');
     const [engine, moments] = [engineOf(scenario, false), new Set<number>()];
-    engine.onRecord = ({ at, event }) => {
-      if (event.kind === 'raft.transfer-started') moments.add(at);
-    };
+    engine.observe({
+      onRecord: ({ at, event }) => {
+        if (event.kind === 'raft.transfer-started') moments.add(at);
+      },
+    });
     engine.advance(scenario.untilUs);
     expect(engine.fingerprint).toBe(trial.value.fingerprint);
     return scenario.commands.some(({ at }) => moments.has(at));
