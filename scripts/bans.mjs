@@ -78,16 +78,25 @@ function everywhereNode(node) {
  *
  * @param {ModuleFacts} facts
  * @param {string} [file]
+ * @param {boolean} [draws] true if the file only draws, so that the last bit of a number does not matter
  * @returns {{ line: number, what: string }[]}
  */
-export function inPureFolders(facts, file) {
+export function inPureFolders(facts, file, draws = false) {
   const found = [];
   for (const node of facts.nodes) {
     if (file === REAL_TIMES && convertsTime(node)) continue;
+    if (draws && isArithmetic(node)) continue;
     const what = pureNode(node);
     if (what !== null) found.push({ line: facts.lineAt(node.start), what });
   }
   return found;
+}
+
+/** True for `**`, and for any member of `Math` but `random`. @param {Node} node */
+function isArithmetic(node) {
+  if (node.type !== 'MemberExpression') return node.operator === '**' || node.operator === '**=';
+  const [object, property] = /** @type {[Node, Node]} */ ([node.object, node.property]);
+  return object.name === 'Math' && node.computed !== true && property.name !== 'random';
 }
 
 /** The file that reads the dates and 64-bit timestamps of real clusters. */

@@ -1,6 +1,13 @@
 import path from 'node:path';
 import { everywhere, inPureFolders, ownSums, untaggedMarks, workerStarts } from './bans.mjs';
-import { breachOfFile, breachOfPackage, isTest, folderOf, workerStarters } from './import-rules.mjs';
+import {
+  breachOfFile,
+  breachOfLoading,
+  breachOfPackage,
+  isTest,
+  folderOf,
+  workerStarters,
+} from './import-rules.mjs';
 import { readModule } from './module-facts.mjs';
 
 /**
@@ -24,8 +31,9 @@ export function checkSources(sources, exists) {
     report(everywhere(facts));
     if (!isTest(file)) report(ownSums(file, facts));
     if (!isTest(file) && file.startsWith('src/ui/')) report(untaggedMarks(facts));
-    if (!isTest(file) && folderOf(file)?.pure === true) report(inPureFolders(facts, file));
-    if (!isTest(file) && !workerStarters.some((folder) => file.startsWith(folder)))
+    const folder = folderOf(file);
+    if (!isTest(file) && folder?.pure === true) report(inPureFolders(facts, file, folder.draws));
+    if (!isTest(file) && !workerStarters.some((starter) => file.startsWith(starter)))
       report(workerStarts(facts));
 
     const targets = [];
@@ -45,7 +53,9 @@ export function checkSources(sources, exists) {
       const target = resolve(file, specifier);
       if (!sources.has(target) && !exists(target)) breach(`imports ${specifier}, which is not there`);
       breach(breachOfFile(file, target));
-      if (sources.has(target) && !type) targets.push(target);
+      if (!sources.has(target) || type) continue;
+      breach(breachOfLoading(file, target));
+      targets.push(target);
     }
     edges.set(file, targets);
   }

@@ -15,6 +15,9 @@ import { root } from './sources.mjs';
  * @property {readonly string[]} [never] parts of itself or of `may` that stay closed to it
  * @property {readonly string[]} [packages] packages that it may import; none when left out
  * @property {boolean} [pure] true where a run is computed: no clock, no chance, no locale (see bans.mjs)
+ * @property {boolean} [draws] true for a pure folder that only shows a finished run. It may use inexact math, so only other such folders
+ *   and those with `showsRuns` may load it; any other pure folder may import only its types
+ * @property {boolean} [showsRuns] true for a pure folder that hands drawings and reports to its callers
  */
 
 const BASE = 'src/base/';
@@ -25,6 +28,7 @@ const SIM = 'src/sim/';
 const RAFT = 'src/raft/';
 const FAULTS = 'src/faults/';
 const CHECKS = 'src/checks/';
+const AXIS = 'src/axis/';
 const TRACKS = 'src/tracks/';
 const SCENARIO = 'src/scenario/';
 const DUMP = 'src/dump/';
@@ -75,6 +79,7 @@ const BELOW_UI = [
   BASE,
   MODEL,
   FAULTS,
+  AXIS,
   TRACKS,
   SCENARIO,
   DUMP,
@@ -91,6 +96,7 @@ const UI_PACKAGES = [
   'cmdk',
   'd3-array',
   'd3-scale',
+  'd3-shape',
   'fflate',
   'lucide-react',
   'mediabunny',
@@ -110,14 +116,17 @@ const listed = [
   { path: RAFT, may: [BASE], pure: true },
   { path: FAULTS, may: [BASE, MODEL], pure: true },
   { path: CHECKS, may: [BASE, MODEL], packages: ['sorted-btree'], pure: true },
+  { path: AXIS, may: [BASE, MODEL], packages: ['d3-array', 'd3-scale'], pure: true, draws: true },
   // The Timeline's drawing, which the page, the incident report and the command line share.
-  { path: TRACKS, may: [BASE, MODEL], pure: true },
+  { path: TRACKS, may: [BASE, MODEL, AXIS], packages: ['d3-scale'], pure: true, draws: true },
   {
     path: SCENARIO,
-    may: [BASE, MODEL, TRACKS],
+    may: [BASE, MODEL],
     packages: ['valibot', '@valibot/to-json-schema', BYTES, 'fastest-levenshtein', 'jsonc-parser'],
     pure: true,
   },
+  // The incident report, with its picture of the Timeline.
+  { path: 'src/scenario/write-up/', may: [BASE, MODEL, SCENARIO, AXIS, TRACKS], pure: true, draws: true },
   // Facts about real clusters share only `model/placement` with the simulated PD, so a test can compare them.
   { path: DUMP, may: [BASE, MODEL, SCENARIO], packages: ['yaml'], pure: true },
   // The search decides what to run and runs nothing, so that the page can steer it without loading the engine.
@@ -174,7 +183,12 @@ const listed = [
     packages: ['react', 'react-dom', 'devalue', BYTES],
   },
   // What the package and the command line share.
-  { path: HEADLESS, may: [BASE, MODEL, FAULTS, CHECKS, TRACKS, SCENARIO, ENGINE, DUMP], pure: true },
+  {
+    path: HEADLESS,
+    may: [BASE, MODEL, FAULTS, CHECKS, TRACKS, SCENARIO, ENGINE, DUMP],
+    pure: true,
+    showsRuns: true,
+  },
   {
     path: 'src/package/',
     may: [BASE, MODEL, CHECKS, ENGINE, SCENARIO, HUNT, DUMP, HEADLESS],
@@ -292,6 +306,19 @@ export function breachOfFile(from, to) {
   return `${from} imports ${to}; ${folder.path} sees only ${[...new Set(open)].join(', ')}${
     folder.never ? `, never ${folder.never.join(', ')}` : ''
   }`;
+}
+
+/**
+ * Why `from` may import only the types of `to`, or null when it may also load it.
+ *
+ * @param {string} from
+ * @param {string} to
+ */
+export function breachOfLoading(from, to) {
+  const { pure = false, draws = false, showsRuns = false } = folderOf(from) ?? {};
+  return pure && !draws && !showsRuns && !isTest(from) && folderOf(to)?.draws === true
+    ? `${from} loads ${to}, whose inexact math must not reach a run`
+    : null;
 }
 
 /**

@@ -182,6 +182,26 @@ describe('where a run is computed', () => {
   });
 });
 
+describe('a drawing', () => {
+  test('may use inexact math, but no clock and no chance', () => {
+    const breaches = (/** @type {string} */ code) =>
+      breachesIn({ 'src/tracks/a.ts': `export const a = ${code};` });
+    expect(breaches('Math.log(2) ** 3')).toEqual([]);
+    for (const code of ['Math.random()', "Math['random']()", 'Date.now()'])
+      expect(breaches(code)).toHaveLength(1);
+  });
+
+  test.each(['src/engine/a.ts', 'src/hunt/a.ts', 'src/scenario/a.ts'])('lends %s only its types', (file) => {
+    const breaches = (/** @type {string} */ how) =>
+      breachesIn({
+        [file]: `import ${how} { b } from '../scenario/write-up/b.ts'; export type A = typeof b;`,
+        'src/scenario/write-up/b.ts': 'export const b = Math.log(2);',
+      });
+    expect(breaches('type')).toEqual([]);
+    expect(breaches('')).toEqual([expect.stringContaining('must not reach a run')]);
+  });
+});
+
 describe('anywhere', () => {
   test.each([
     ['let x: any = 1; export { x };', '`any`'],

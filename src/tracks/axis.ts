@@ -1,6 +1,5 @@
-import { timeTicks } from '../model/ticks.ts';
-import { US_PER_MIN, US_PER_S } from '../model/time.ts';
-import type { SimTime } from '../model/time.ts';
+import { timeTicks } from '../axis/time.ts';
+import type { TimeTick } from '../axis/time.ts';
 import { PAINTS } from './colors.ts';
 import { placeFlags, textOfMark } from './flags.ts';
 import { LabelLane } from './label-lane.ts';
@@ -11,8 +10,6 @@ import type { Color } from './shapes.ts';
 
 /** The height of the time axis, which is the top of the drawing. The labels of the actions hang below it. */
 export const AXIS_PX = 19;
-/** From this time after an origin on, a tick is labeled in minutes and seconds, as in an incident report's text. */
-export const MINUTES_FROM_US = 10 * US_PER_MIN;
 const TICK_SPACING_PX = 84;
 /** With more actions than one for every so many pixels, they get no lines across the tracks. */
 const RULE_SPACING_PX = 24;
@@ -23,27 +20,8 @@ export interface Rule {
   readonly color: Color;
 }
 
-/** Returns the ticks of the time axis with their labels, which have as many decimals as the ticks' distance needs. */
-export function axisTicks(pen: Pen): { at: SimTime; label: string }[] {
-  const { range, origin } = pen.sheet;
-  const zero = origin ?? 0;
-  const ticks = timeTicks(
-    { from: range.from - zero, to: range.to - zero },
-    Math.max(2, Math.floor(pen.sheet.plot.w / TICK_SPACING_PX)),
-  );
-  const stepUs = (ticks[1] ?? 1) - (ticks[0] ?? 0);
-  const isInMinutes = ticks.length > 1 && stepUs % US_PER_MIN === 0;
-  const decimals = ticks.length > 1 ? Math.max(0, 7 - String(stepUs).length) : 3;
-  return ticks.map((us) => {
-    const length = Math.abs(us);
-    const hasMinutes = isInMinutes || (origin !== null && length >= MINUTES_FROM_US);
-    const restUs = hasMinutes ? length % US_PER_MIN : length;
-    const label = [
-      ...(hasMinutes ? [`${Math.floor(length / US_PER_MIN)} min`] : []),
-      ...(hasMinutes && restUs === 0 ? [] : [`${(restUs / US_PER_S).toFixed(decimals)} s`]),
-    ].join(' ');
-    return { at: zero + us, label: origin === null ? label : `T${us < 0 ? '−' : '+'}${label}` };
-  });
+export function axisTicks({ sheet }: Pen): TimeTick[] {
+  return timeTicks(sheet.xOfTime, TICK_SPACING_PX, sheet.origin);
 }
 
 /** Draws the time axis, the actions and the faults. Returns their height, and the lines that continue across the tracks. */

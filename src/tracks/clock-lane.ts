@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import type { SimTime } from '../model/time.ts';
 import type { ServerTrack } from '../model/tracks.ts';
 import { lanePaintOf, PAINTS } from './colors.ts';
@@ -35,7 +36,7 @@ export function drawClock(pen: Pen, server: ServerTrack, name: string, color: Co
     Math.min(0, ...points.map(({ us }) => us)),
     Math.max(0, ...points.map(({ us }) => us)),
   ];
-  const yOf = (us: number) => top + CLOCK_PX - 1 - ((us - low) / Math.max(1, high - low)) * (CLOCK_PX - 3);
+  const yOf = scaleLinear([low, Math.max(high, low + 1)], [top + CLOCK_PX - 1, top + 2]);
   // Draw the wall clock only if it changes. A store whose hybrid clock jumps may have a steady one.
   if (points.some(({ us }) => us !== points[0]?.us)) {
     pen.path(PAINTS.grid, linePath(pen.left, yOf(0), pen.right, yOf(0)));

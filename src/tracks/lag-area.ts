@@ -1,7 +1,8 @@
+import { scaleLinear } from 'd3-scale';
 import { lastIndexWhere } from '../base/bisect.ts';
 import type { LagPoint } from '../model/journal.ts';
 import type { TimeRange } from '../model/range.ts';
-import { roundUpToNiceNumber } from '../model/ticks.ts';
+import { roundUpToNiceNumber } from '../axis/values.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
 import type { LagLines } from '../model/tracks.ts';
@@ -48,17 +49,23 @@ export function topOfScale(highestUs: number, isAbnormal: boolean): number {
   return unitUs * roundUpToNiceNumber(us / unitUs, [1, 1.2, 1.5, 2, 2.5, 3, 3.5, 4, 5, 6, 7, 8]);
 }
 
-/** Draws a lag as an area above `base`, in which `topUs` is `h` high. The `late` periods get the color of an abnormal lag. */
+/** Returns the scale from a lag to a y, on which 0 is at `base` and `topUs` is `h` higher. A greater lag stays at that height. */
+export function lagScale(topUs: number, base: number, h: number): (us: number) => number {
+  return scaleLinear([0, topUs], [base, base - h]).clamp(true);
+}
+
+/** Draws a lag as an area. The `late` periods get the color of an abnormal lag. */
 export function drawLagArea(
   pen: Pen,
   lines: LagLines,
   late: readonly TimeRange[],
-  { base, h, topUs }: { readonly base: number; readonly h: number; readonly topUs: number },
+  yOf: (us: number) => number,
 ): void {
   const { range } = pen.sheet;
+  const base = yOf(0);
   const outline = (line: readonly LagPoint[]) => {
     const points: number[] = [];
-    for (const { at, us } of line) points.push(pen.x(at), base - Math.min(1, us / topUs) * h);
+    for (const { at, us } of line) points.push(pen.x(at), yOf(us));
     return points;
   };
   const areaUnder = (points: readonly number[]) => [

@@ -4,7 +4,7 @@ import type { LagTrack } from '../model/tracks.ts';
 import { PAINTS } from './colors.ts';
 import { causesDuring, drawHolds, HOLDS_PX } from './holds.ts';
 import type { TrackLabels } from './labels.ts';
-import { drawLagArea, lagOnLines, peakOf, topOfScale } from './lag-area.ts';
+import { drawLagArea, lagScale, lagOnLines, peakOf, topOfScale } from './lag-area.ts';
 import { briefly } from './format.ts';
 import { LabelLane } from './label-lane.ts';
 import { FONTS, LINE_PX } from './pen.ts';
@@ -50,7 +50,8 @@ function drawLag(pen: Pen, track: LagTrack, top: number, base: number): void {
   const topUs = topOfScale(peakOf(lines, range)?.us ?? 0, spikes.length > 0 || of === 'recovery-point');
   const h = base - top - 7;
   pen.path(PAINTS.grid, linePath(pen.left, base - h, pen.right, base - h));
-  drawLagArea(pen, lines, spikes, { base, h, topUs });
+  const yOf = lagScale(topUs, base, h);
+  drawLagArea(pen, lines, spikes, yOf);
   pen.path(PAINTS.baseline, linePath(pen.left, base, pen.right, base));
   pen.scaleText(briefly(topUs), base - h);
   if (h >= LINE_PX + 4 && of !== 'view') pen.scaleText('0', base - 3);
@@ -75,7 +76,7 @@ function drawLag(pen: Pen, track: LagTrack, top: number, base: number): void {
   const highest = spikes.filter(({ peak }) => pen.showsTime(peak.at)).sort((a, b) => b.peak.us - a.peak.us);
   for (const [rank, spike] of highest.entries()) {
     const { at, us } = spike.peak;
-    const [x, y] = [pen.x(at), base - Math.min(1, us / topUs) * h];
+    const [x, y] = [pen.x(at), yOf(us)];
     const style = { color: 'ink', font: FONTS.strong, isBacked: true } as const;
     if (rank < LABELED_MAX) lane.place(pen, [briefly(us)], x + 5, Math.min(y + 1, base - 7), style, x - 8);
     pen.event({ x: x - 7, y: top, w: 14, h: base - top }, id, at, () => ({

@@ -5,7 +5,7 @@ import type { Hold, RegionTrack, ServerTrack, Tracks } from '../model/tracks.ts'
 import { ENGLISH_TRACK_WORDS as words } from './english.ts';
 import { layoutTracks } from './layout.ts';
 import { briefly } from './format.ts';
-import { eventsAmong, readAt, xAtTime } from './readings.ts';
+import { eventsAmong, readAt } from './readings.ts';
 import { LIGHT_TRACK_COLORS } from './shapes.ts';
 import type { TextShape } from './shapes.ts';
 import { tracksToSvg } from './svg.ts';
@@ -72,7 +72,7 @@ const TRACKS: Tracks = {
 test('a point reads as the band or the lag that is drawn there', () => {
   const layout = layoutTracks(TRACKS, { width: 1_000, words });
   const { y = NaN, h = NaN } = layout.rows.find(({ id }) => id === 'region:3') ?? {};
-  const x = xAtTime(layout, 4.5 * S);
+  const x = layout.xOfTime(4.5 * S);
   expect(readAt(layout, layout.body, x, y + h - 5)?.reading).toEqual({
     title: 'No leader',
     details: ['4.000000 s to 5.250001 s (1.25 s)'],
@@ -157,7 +157,7 @@ test.each<[Partial<Hold>, string]>([
 test('the label of a recovery step ends with its bar', () => {
   const changes = heldBy({ isFailure: false, regions: [3, 6], to: 1.6 * S });
   const { x = NaN, w = NaN } = textsWith(changes).find(({ text }) => text.startsWith('store 3 ')) ?? {};
-  expect(x + w).toBeLessThanOrEqual(xAtTime(layoutTracks(TRACKS, { width: 1_200, words }), 1.6 * S));
+  expect(x + w).toBeLessThanOrEqual(layoutTracks(TRACKS, { width: 1_200, words }).xOfTime(1.6 * S));
 });
 
 test('simultaneous actions are all named, and one without room on its right is named on its left', () => {

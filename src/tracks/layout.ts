@@ -1,3 +1,4 @@
+import { timeScale } from '../axis/time.ts';
 import type { TimeRange } from '../model/range.ts';
 import type { SimTime } from '../model/time.ts';
 import type { MapMeasure, TrackId, Tracks } from '../model/tracks.ts';
@@ -48,7 +49,7 @@ export interface PlacedRow {
   readonly h: number;
 }
 
-export interface TracksLayout extends Pick<Sheet, 'range' | 'width' | 'plot'> {
+export interface TracksLayout extends Pick<Sheet, 'range' | 'width' | 'plot' | 'xOfTime'> {
   readonly height: number;
   /** The time axis and the actions, the tracks, and the legend. */
   readonly head: Part;
@@ -88,6 +89,7 @@ export function layoutTracks(tracks: Tracks, options: TracksLayoutOptions): Trac
     origin: options.origin ?? null,
     width,
     plot,
+    xOfTime: timeScale(range, plot),
     words,
     measure,
     legend: new Map(),
@@ -114,6 +116,7 @@ export function layoutTracks(tracks: Tracks, options: TracksLayoutOptions): Trac
     range,
     width,
     plot,
+    xOfTime: sheet.xOfTime,
     height: headPx + body.height + foot.height,
     head,
     body,

@@ -1,5 +1,5 @@
 import type { RegionId, StoreId } from '../model/ids.ts';
-import { roundUpToNiceNumber } from '../model/ticks.ts';
+import { roundUpToNiceNumber } from '../axis/values.ts';
 import { formatDuration } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
 import { regionTrackId } from '../model/tracks.ts';

@@ -1,3 +1,4 @@
+import type { TimeScale } from '../axis/time.ts';
 import type { TimeRange } from '../model/range.ts';
 import { formatDuration, formatTimeToMs, formatTimeToUs, US_PER_S } from '../model/time.ts';
 import type { SimTime } from '../model/time.ts';
@@ -67,6 +68,8 @@ export interface Sheet {
   readonly width: number;
   /** The left edge and width of the area to which the time axis applies. The tracks' names are on its left, and their scales on its right. */
   readonly plot: { readonly x: number; readonly w: number };
+  /** The time axis. It continues beyond the plot's edges. */
+  readonly xOfTime: TimeScale;
   readonly words: TrackWords;
   readonly measure: (text: string, font: TrackFont) => number;
   /** The legend's entries by their texts. Whatever draws a symbol adds its entry. */
@@ -101,8 +104,8 @@ export class Pen {
 
   /** Returns the x of a time, or that of the nearest edge of the plot if the time is outside the range. */
   x(at: SimTime): number {
-    const { from, to } = this.sheet.range;
-    return this.left + Math.max(0, Math.min(1, (at - from) / (to - from))) * this.sheet.plot.w;
+    const { range, xOfTime } = this.sheet;
+    return xOfTime(Math.max(range.from, Math.min(range.to, at)));
   }
 
   shows({ from, to }: TimeRange): boolean {

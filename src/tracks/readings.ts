@@ -3,12 +3,8 @@ import type { TracksLayout } from './layout.ts';
 import type { Part, Reading, Spot } from './pen.ts';
 
 /** Returns the time at an x of the drawing, which may be outside its range. */
-export function timeAtX({ range, plot }: Pick<TracksLayout, 'range' | 'plot'>, x: number): SimTime {
-  return Math.round(range.from + ((x - plot.x) / plot.w) * (range.to - range.from));
-}
-
-export function xAtTime({ range, plot }: Pick<TracksLayout, 'range' | 'plot'>, at: SimTime): number {
-  return plot.x + ((at - range.from) / (range.to - range.from)) * plot.w;
+export function timeAtX({ xOfTime }: TracksLayout, x: number): SimTime {
+  return Math.round(xOfTime.invert(x));
 }
 
 /** Returns what a point in a part of the drawing stands for. Where spots overlap, the smallest that has something to say counts. */

@@ -5,7 +5,7 @@ import type { RegionTrack, Tracks } from '../model/tracks.ts';
 import { lanePaintOf, PAINTS, storeColorOf, storePaintOf } from './colors.ts';
 import { briefly } from './format.ts';
 import type { TrackLabels } from './labels.ts';
-import { drawLagArea, peakOf, topOfScale } from './lag-area.ts';
+import { drawLagArea, lagScale, peakOf, topOfScale } from './lag-area.ts';
 import { FONTS, LINE_PX } from './pen.ts';
 import type { Pen } from './pen.ts';
 import { drawEvents } from './region-events.ts';
@@ -33,7 +33,7 @@ export function regionGroup(tracks: Tracks, range: TimeRange, labels: TrackLabel
       draw(pen, y, h) {
         const base = bandTopOf(y, h);
         drawLanes(pen, region, y + 1.5, base);
-        drawLagArea(pen, region.lines, region.late, { base, h: base - y - 2, topUs });
+        drawLagArea(pen, region.lines, region.late, lagScale(topUs, base, base - y - 2));
         if ((peaks[i] ?? -1) >= 0)
           pen.scaleText(
             briefly(peaks[i] ?? 0),

@@ -1,4 +1,5 @@
-import { ln } from '../base/logarithm.ts';
+import { scaleLog } from 'd3-scale';
+import { logTicks } from '../axis/values.ts';
 import { formatDuration, formatTimeToUs, US_PER_MS } from '../model/time.ts';
 import type { SlowWrite } from '../model/tracks.ts';
 import { PAINTS } from './colors.ts';
@@ -30,27 +31,17 @@ export function writesRow(labels: TrackLabels): Row {
   };
 }
 
-/** Returns a logarithmic scale for some latencies: its ends, and the powers of ten between them. */
-function scaleOf(latencies: readonly number[]): { low: number; high: number; ticks: number[] } {
-  const low = Math.min(...latencies) < US_PER_MS ? US_PER_MS / 10 : US_PER_MS;
-  const high = Math.max(100 * US_PER_MS, ...latencies);
-  const ticks: number[] = [];
-  for (let us = low; us <= high; us *= 10) ticks.push(us);
-  return { low, high, ticks };
-}
-
 function draw(pen: Pen, top: number, height: number): void {
   const { writes } = pen.sheet.tracks;
   const { legend } = pen.labels;
   const quick = writes.quick.filter(({ at }) => pen.showsTime(at));
   const slow = writes.slow.filter(({ at, to }) => pen.shows({ from: at, to }));
-  const { low, high, ticks } = scaleOf([
-    ...quick.flatMap((each) => [each.leastUs, each.mostUs]),
-    ...slow.map(latencyOf),
-  ]);
-  const [base, h] = [top + height - 7, height - 14];
-  const pxPerLn = h / ln(high / low);
-  const yOf = (us: number) => base - ln(Math.max(1, us / low)) * pxPerLn;
+  const latencies = [...quick.flatMap((each) => [each.leastUs, each.mostUs]), ...slow.map(latencyOf)];
+  const low = Math.min(...latencies) < US_PER_MS ? US_PER_MS / 10 : US_PER_MS;
+  const high = Math.max(100 * US_PER_MS, ...latencies);
+  const base = top + height - 7;
+  const yOf = scaleLog([low, high], [base, top + 7]).clamp(true);
+  const ticks = logTicks(low, high, [1]);
   const stride = Math.ceil((LINE_PX - 2) / (base - yOf(10 * low)));
   for (const us of ticks.filter((_, i) => (ticks.length - 1 - i) % stride === 0)) {
     pen.path(PAINTS.grid, linePath(pen.left, yOf(us), pen.right, yOf(us)));

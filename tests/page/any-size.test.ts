@@ -18,7 +18,7 @@ import type { Size } from '../../src/ui/base/geometry.ts';
 import { upstreamRegions } from '../../src/ui/base/lookup.ts';
 import { layoutHistory } from '../../src/ui/breaking/fork/history/layout.ts';
 import { makeTestBar, makeTestMark, makeTestRaceHistory } from '../../src/ui/breaking/testing.ts';
-import { layoutFlags } from '../../src/ui/builder/layout-flags.ts';
+import { placeCommandFlags } from '../../src/ui/builder/command-flags.ts';
 import { recordingCanvas, TEST_PALETTE } from '../../src/ui/chart/testing.ts';
 import thumbnails from '../../src/ui/course/gallery/thumbnails.json?raw';
 import { readRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
@@ -216,7 +216,7 @@ test('the flags of the run strip and of the builder', async () => {
   );
   await expectToEndForAnySize(({ w, h }) => [
     layoutStripFlags(stripAxis(w, 10 * S), flags, (words) => 6 * words.length),
-    layoutFlags(
+    placeCommandFlags(
       flags.map(({ at, words }) => ({ x: (w * at) / (10 * S), name: words })),
       w,
       h,

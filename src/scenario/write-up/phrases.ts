@@ -6,7 +6,7 @@ import { capitalized } from '../../model/words/capitalized.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import type { Statement } from '../../model/words/index.ts';
 import type { WriteUpWords } from '../../model/words/write-up.ts';
-import { MINUTES_FROM_US } from '../../tracks/axis.ts';
+import { MINUTES_FROM_US } from '../../axis/time.ts';
 import { cdcSystemOf } from '../actions/missing-command.ts';
 import { strong, type Block, type Text } from './blocks.ts';
 import type { WriteUpSource } from './source.ts';

@@ -7,8 +7,8 @@ import { usePage, useUi } from '../state/context.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
+import { BLANK_PX, type CommandFlag } from './command-flags.ts';
 import { useBuilder } from './context.ts';
-import { FLAG_ROW_HEIGHT_PX, type FlagLayout } from './layout-flags.ts';
 
 /** On the builder's timeline, the times of commands snap to tenths of a second. */
 export const SNAP_GRID_US = 100_000;
@@ -22,7 +22,7 @@ interface CommandProps {
 interface FlagProps extends CommandProps {
   readonly command: ScenarioCommand;
   readonly axis: TimeAxis;
-  readonly place: FlagLayout;
+  readonly place: CommandFlag;
   readonly draggedTo: SimTime | null;
   readonly handlers: ComponentProps<'button'>;
 }
@@ -33,11 +33,14 @@ export function TimelineCommandFlag({ command, index, axis, place, draggedTo, ha
   const refusal = useRefusal(index);
   const at = draggedTo ?? command.at;
   const fullLabel = say.builder.command(place.name, seconds(at), refusal ?? '');
-  const label = place.hasWords ? place.name : '…';
+  const label = place.text || '…';
+  const opensLeft = place.textX < place.x;
+  // Only a flag without a label can stand away from its pole.
+  const shiftPx = place.text === '' ? Math.max(place.textX - place.x, place.x - place.textX - BLANK_PX) : 0;
   return (
     <div
       className="builder-flag"
-      style={{ left: xOfTime(axis, at) }}
+      style={{ left: xOfTime(axis, at), top: place.top }}
       data-refused={refusal !== undefined || undefined}
     >
       <button
@@ -45,8 +48,8 @@ export function TimelineCommandFlag({ command, index, axis, place, draggedTo, ha
         title={fullLabel}
         aria-label={fullLabel}
         aria-haspopup="menu"
-        data-opens={place.opens}
-        style={{ top: place.row * FLAG_ROW_HEIGHT_PX, marginInline: place.shift }}
+        data-opens={opensLeft ? 'left' : 'right'}
+        style={{ marginInline: shiftPx }}
         {...handlers}
         onKeyDown={({ key, shiftKey }) => {
           const direction = STEP_BY_ARROW_KEY[key];

@@ -18,6 +18,7 @@ import { Menu, MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { TimersSwitch } from '../widgets/timers-switch.tsx';
 import { OFFERS_SHOWN, AddActionSearch } from './add-action-search.tsx';
 import { timeAxisFor, RunChart } from './chart.tsx';
+import { placeCommandFlags } from './command-flags.ts';
 import { useBuilder } from './context.ts';
 import {
   type FaultChipId,
@@ -27,7 +28,6 @@ import {
   offeredActionsForFaultChip,
 } from './fault-chips.ts';
 import { TimelineCommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
-import { layoutFlags } from './layout-flags.ts';
 import { Legend, PreviewStatus } from './legend.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
@@ -53,7 +53,7 @@ export function Timeline() {
     x: xOfTime(axis, command.at),
     name: shownCommandLabel(command, scenario),
   }));
-  const flags = layoutFlags(poles, size.w, axis.box.y);
+  const flags = placeCommandFlags(poles, size.w, axis.box.y);
   const snapTime = (at: SimTime): SimTime =>
     clamp(Math.round(at / SNAP_GRID_US) * SNAP_GRID_US, 0, Math.min(until, scenario.untilUs - 1));
   const { dragged, draggable } = useTimeDrag<FaultChipId | number>((clientX) => {

@@ -1,3 +1,4 @@
+import { line } from 'd3-shape';
 import { useId } from 'react';
 import type { Point, Size } from '../base/geometry.ts';
 import type { Chart } from './chart.ts';
@@ -37,7 +38,7 @@ function Drawn({ shape }: { shape: Shape }) {
     case 'polyline':
       return (
         <path
-          d={pathOf(shape.points)}
+          d={pathOf(shape.points) ?? ''}
           fill="none"
           stroke={colour}
           strokeWidth={shape.width}
@@ -47,7 +48,7 @@ function Drawn({ shape }: { shape: Shape }) {
         />
       );
     case 'polygon':
-      return <path d={pathOf(shape.points)} fill={colour} opacity={opacity} />;
+      return <path d={pathOf(shape.points) ?? ''} fill={colour} opacity={opacity} />;
     case 'circles':
       return shape.points.map(({ x, y }, i) => (
         <circle
@@ -100,6 +101,7 @@ function Clipped({ panel: { box, radius, colour, opacity, shapes } }: { panel: P
   );
 }
 
-function pathOf(points: readonly Point[]): string {
-  return points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x.toFixed(1)} ${y.toFixed(1)}`).join('');
-}
+const pathOf = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+).digits(1);

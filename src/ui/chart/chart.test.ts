@@ -14,10 +14,8 @@ import { layOutChart } from './layout.ts';
 import { plotShapes } from './plot.ts';
 import { LINE_BREAK_US, lineSegmentsOf, toStepLine } from './samples.ts';
 import { easedLinearScale, linearScale, logScale } from './scales.ts';
-import { timeTicks } from '../../model/ticks.ts';
-import { decadeTicks } from './ticks.ts';
 import { ticksOnTimeAxis } from './time-axis.ts';
-import { fractionOnEqualColumnAxis, timeAtX, xOfTime } from './time-scale.ts';
+import { equalColumnScale, timeAtX, xOfTime } from './time-scale.ts';
 
 const S = 1_000_000;
 const AXIS: TimeAxis = { box: rect(100, 50, 400, 20), window: { from: 0, to: 4 * S } };
@@ -25,23 +23,10 @@ const COLOURS = { ink: 'ink', ink2: 'ink2', ink3: 'ink3', accent: 'accent', pane
 const flat = (...moments: readonly number[]) => moments.map((at) => ({ at, value: 1 }));
 
 describe('ticks', () => {
-  test('of time are round, inside the window, and as many as there is room for', async () => {
-    expect(timeTicks({ from: 0.9 * S, to: 3 * S }, 5)).toEqual([S, 1.5 * S, 2 * S, 2.5 * S, 3 * S]);
-    expect(timeTicks({ from: 0, to: 100 * S }, 4)).toEqual([0, 30 * S, 60 * S, 90 * S]);
-    await fc.assert(
-      fc.property(fc.nat(1e9), fc.maxSafeNat(), fc.nat(30), (from, length, count) => {
-        const to = from + (length % 1e13);
-        const ticks = timeTicks({ from, to }, count);
-        expect(ticks.filter((at) => at < from || at > to)).toEqual([]);
-        expect(ticks.length).toBeLessThanOrEqual(Math.max(1, count) + 1);
-      }),
-    );
-  });
-
   test('read the operator’s clock, and stand at the run’s moments', () => {
     const clock = { name: '', speedup: 1_500 };
     expect(ticksOnTimeAxis({ ...AXIS, tickPx: 100, clock })).toEqual([
-      { x: 100, words: '0 s' },
+      { x: 100, words: '0 min' },
       { x: 220, words: '30 min' },
       { x: 340, words: '1 h' },
       { x: 460, words: '1 h 30 min' },
@@ -50,12 +35,7 @@ describe('ticks', () => {
 
   test('of a short window keep their digits', () => {
     const ticks = ticksOnTimeAxis({ ...AXIS, window: { from: 0, to: 100_000 }, tickPx: 200 });
-    expect(ticks.map(({ words }) => words)).toEqual(['0 s', '0.05 s', '0.1 s']);
-  });
-
-  test('skip decades where they would touch', () => {
-    expect(decadeTicks(1, 1_000, 4)).toEqual([1, 10, 100, 1_000]);
-    expect(decadeTicks(1, 100_000, 3)).toEqual([1, 100, 10_000]);
+    expect(ticks.map(({ words }) => words)).toEqual(['0.00 s', '0.05 s', '0.10 s']);
   });
 });
 
@@ -66,9 +46,7 @@ describe('scales', () => {
   });
 
   test('of columns give moments a microsecond apart a column each', () => {
-    const shares = [0, 499.5, 999, 1_000, 2_000, 9_000].map((at) =>
-      fractionOnEqualColumnAxis([0, 999, 1_000, 2_000], at),
-    );
+    const shares = [0, 499.5, 999, 1_000, 2_000, 9_000].map(equalColumnScale([0, 999, 1_000, 2_000]));
     expect(shares).toEqual([0, 0.125, 0.25, 0.5, 0.75, 0.75]);
   });
 

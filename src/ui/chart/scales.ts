@@ -1,5 +1,5 @@
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
-import { decadeTicks, innerTicks, linearTicks } from './ticks.ts';
+import { scaleLinear, scaleLog } from 'd3-scale';
+import { decadeTicks, innerTicks, linearTicks, roundUpToNiceNumber } from '../../axis/values.ts';
 
 /** Maps values to heights in a plot. */
 export interface Scale {
@@ -10,13 +10,17 @@ export interface Scale {
 }
 
 export function linearScale(top: number): Scale {
-  return { heightOf: (value) => value / top, ticks: (count) => linearTicks(top, count) };
+  return {
+    heightOf: scaleLinear([0, top], [0, 1]).unknown(Number.NaN),
+    ticks: (count) => linearTicks(top, count),
+  };
 }
 
 /** Returns a logarithmic scale. Values below `low`, such as 0, lie at its bottom. */
 export function logScale(low: number, high: number): Scale {
+  const scale = scaleLog([low, high], [0, 1]).unknown(Number.NaN);
   return {
-    heightOf: (value) => Math.log(Math.max(value, low) / low) / Math.log(high / low),
+    heightOf: (value) => scale(Math.max(value, low)),
     ticks: (count) => decadeTicks(low, high, count),
   };
 }

@@ -1,3 +1,4 @@
+import { timeScale, timeTicks } from '../../axis/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { textWidth } from '../base/text-width.ts';
@@ -6,7 +7,6 @@ import { formatLongDuration } from '../strings/format.ts';
 import type { TimeAxis } from './chart.ts';
 import { roundedPanelShape, text, verticalLineShape } from './shapes.ts';
 import type { Shape } from './shapes.ts';
-import { timeTicks } from '../../model/ticks.ts';
 import { xOfTime } from './time-scale.ts';
 
 const TICK_SPACING_PX = 80;
@@ -25,11 +25,9 @@ export function ticksOnTimeAxis(axis: TimeAxis): Tick[] {
   const { box, window, clock, tickPx = TICK_SPACING_PX } = axis;
   const speedup = clock?.speedup ?? 1;
   const range = { from: window.from * speedup, to: window.to * speedup };
-  const spacious = timeTicks(range, box.w / tickPx);
-  // Rounding the step up can leave a single tick, from which no scale can be read.
-  return (spacious.length >= 2 ? spacious : timeTicks(range, (1.6 * box.w) / tickPx)).map((us) => ({
-    x: xOfTime(axis, us / speedup),
-    words: clock !== undefined && us >= 60 * US_PER_S ? formatLongDuration(us) : `${us / US_PER_S} s`,
+  return timeTicks(timeScale(range, box), tickPx).map(({ at, x, label }) => ({
+    x,
+    words: clock !== undefined && at >= 60 * US_PER_S ? formatLongDuration(at) : label,
   }));
 }
 

@@ -16,8 +16,6 @@ import {
   ONE_SECOND_IN_US,
   testSeries,
 } from './testing.ts';
-import { roundUpToNiceNumber, timeTicks } from '../../model/ticks.ts';
-import { decadeTicks, innerTicks, linearTicks } from './ticks.ts';
 
 test('an eased value halves its distance to the target in each half-life, and has a name of its own', () => {
   const easing = new Easing();
@@ -26,37 +24,12 @@ test('an eased value halves its distance to the target in each half-life, and ha
   expect([ease('a', 100, 100), ease('b', 100, 100)]).toEqual([80, 100]);
 });
 
-describe('round values', () => {
-  test('are the next step times a power of ten', () => {
-    expect([1, 130, 200, 4_100, 70].map((value) => roundUpToNiceNumber(value))).toEqual([
-      1, 200, 200, 5_000, 100,
-    ]);
-  });
-
-  test('are ticks from 0 to the top, and inner ticks keep clear of the top', () => {
-    expect([linearTicks(10, 2), linearTicks(13, 3)]).toEqual([
-      [0, 5, 10],
-      [0, 5, 10],
-    ]);
-    expect([innerTicks(10.5, 3), innerTicks(13, 3)]).toEqual([
-      [0, 5],
-      [0, 5, 10],
-    ]);
-    expect(decadeTicks(10, 5_000, 9)).toEqual([10, 100, 1_000]);
-  });
-
-  test('of time are whole days beyond half a day', () => {
-    const day = 86_400 * ONE_SECOND_IN_US;
-    expect(timeTicks({ from: 0, to: 5 * day }, 3)).toEqual([0, 2 * day, 4 * day]);
-  });
-
-  test('give the tide a depth 22 % beyond the worst lag, and at least half a second', () => {
-    expect([0, 0.8 * ONE_SECOND_IN_US, 0.9 * ONE_SECOND_IN_US].map(lagAxisMaxFor)).toEqual([
-      0.5 * ONE_SECOND_IN_US,
-      ONE_SECOND_IN_US,
-      2 * ONE_SECOND_IN_US,
-    ]);
-  });
+test('the tide has a depth 22 % beyond the worst lag, and at least half a second', () => {
+  expect([0, 0.8 * ONE_SECOND_IN_US, 0.9 * ONE_SECOND_IN_US].map(lagAxisMaxFor)).toEqual([
+    0.5 * ONE_SECOND_IN_US,
+    ONE_SECOND_IN_US,
+    2 * ONE_SECOND_IN_US,
+  ]);
 });
 
 test('a logarithmic scale runs from its low end to its high end', () => {

@@ -16,7 +16,7 @@ import type {
 import { formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { fractionOnEqualColumnAxis } from '../chart/time-scale.ts';
+import { equalColumnScale } from '../chart/time-scale.ts';
 import { say } from '../strings/index.ts';
 import { commandEffectLanes } from './command-rows.ts';
 import { commandLabel } from '../narration/command-labels.ts';
@@ -80,7 +80,8 @@ function Plot({
   const branchTimes = [...new Set([...branchTimesOfFailingRun(run), ...curve.map(({ at }) => at)])].sort(
     (a, b) => a - b,
   );
-  const percent = (at: SimTime) => 100 * fractionOnEqualColumnAxis(branchTimes, at);
+  const shareOf = equalColumnScale(branchTimes);
+  const percent = (at: SimTime) => 100 * shareOf(at);
   const from = later === 'dropped' ? futures.inevitable?.at : undefined;
   const words = say.hunt.futures;
   const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);

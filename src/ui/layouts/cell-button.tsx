@@ -1,3 +1,4 @@
+import { area } from 'd3-shape';
 import { LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRunResult } from '../../model/layouts.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -8,6 +9,10 @@ import { failureCellText, stoppedRegionsText } from './text.ts';
 const OBSERVED_UNTIL_MS = LAYOUT_OBSERVED_UNTIL / US_PER_MS;
 /** The latency scale in ms that all sparklines share, so that they can be compared. */
 const SCALE = logScale(2, 600);
+const SPARK_AREA = area()
+  .y0(1)
+  .defined(([, y]) => !Number.isNaN(y));
+const SPARK_LINE = SPARK_AREA.lineY1();
 
 interface CellProps {
   readonly cell: LayoutFailureResult;
@@ -63,27 +68,16 @@ function Sparkline({ run }: { run: FailureRunResult }) {
   const outages = outageIntervalsOf(run);
   const isServed = (second: number) =>
     outages.every(([from, until]) => (second + 1) * 1_000 <= from || second * 1_000 >= until);
-  const lineSegments: { x: number; y: number }[][] = [[]];
-  for (const [second, ms] of run.curve.entries()) {
-    if (!isServed(second)) lineSegments.push([]);
+  const points = run.curve.flatMap((ms, second): [number, number][] => {
+    if (!isServed(second)) return [[second, Number.NaN]];
     // Skip the first second, in which the bank workload creates its accounts.
-    else if (ms !== null && second > 0)
-      lineSegments.at(-1)?.push({ x: second + 0.5, y: 1 - Math.min(1, SCALE.heightOf(ms)) });
-  }
+    return ms === null || second === 0 ? [] : [[second + 0.5, 1 - Math.min(1, SCALE.heightOf(ms))]];
+  });
   return (
     <span className="layouts-spark" aria-hidden="true">
       <svg className="size-full" viewBox={`0 0 ${run.curve.length} 1`} preserveAspectRatio="none">
-        {lineSegments
-          .filter((points) => points.length > 1)
-          .map((points) => {
-            const line = points.map(({ x, y }) => `${x},${y.toFixed(3)}`).join(' ');
-            return (
-              <g key={line}>
-                <polygon points={`${points[0]?.x},1 ${line} ${points.at(-1)?.x},1`} />
-                <polyline points={line} />
-              </g>
-            );
-          })}
+        <path className="layouts-spark-area" d={SPARK_AREA(points) ?? ''} />
+        <path className="layouts-spark-line" d={SPARK_LINE(points) ?? ''} />
       </svg>
       {outages.map(([from, until]) => (
         <i

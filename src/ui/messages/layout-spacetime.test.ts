@@ -5,7 +5,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { asSequenceDiagram } from './as-sequence.ts';
 import { flowToMermaid } from './flow/mermaid.ts';
-import { arrowAt, layoutSpaceTime, roundTickTimes } from './layout-spacetime.ts';
+import { arrowAt, layoutSpaceTime } from './layout-spacetime.ts';
 
 const row = (
   id: string,
@@ -120,10 +120,6 @@ describe('layoutSpaceTime', () => {
     const middle = { x: (first.from.x + first.to.x) / 2, y: (first.from.y + first.to.y) / 2 };
     expect(arrowAt(drawn, middle)?.message.seq).toBe(1);
     expect(arrowAt(drawn, { x: middle.x + 200, y: middle.y })).toBeNull();
-  });
-
-  it('chooses round moments for the axis', () => {
-    expect(roundTickTimes(1_234, 5_678, 5)).toEqual([2_000, 3_000, 4_000, 5_000]);
   });
 });
 

@@ -1,3 +1,5 @@
+import { timeScale, timeTicks } from '../../axis/time.ts';
+import type { TimeTick } from '../../axis/time.ts';
 import type { RaftRole } from '../../model/events/raft.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { PeerRow, ProcessRow } from '../../model/frame.ts';
@@ -47,7 +49,7 @@ export interface SpaceTimeLayout {
   /** The roles and disk waits of one Region's replicas. Empty unless the diagram is filtered to a Region. */
   readonly bars: readonly LaneBar[];
   /** The ticks of the time axis with their x coordinates, in ascending order. */
-  readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
+  readonly ticks: readonly TimeTick[];
   readonly left: number;
   readonly right: number;
   readonly top: number;
@@ -63,6 +65,7 @@ export const LANE_BAR_HEIGHT = 16;
 const MARGIN_TOP_PX = 22;
 const LANE_MIN = 24;
 const LANE_MAX = 64;
+const TICK_SPACING_PX = 90;
 const MARGIN_RIGHT_PX = 16;
 
 /** True for the kinds of event that are turning points of a run. The diagram draws them larger, and labels them if there is room. */
@@ -149,16 +152,17 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const matchesFilter = ({ event }: SpaceTimeNote) =>
     filter.region === null || ('region' in event && event.region === filter.region);
   const notes = diagram.notes.filter((note) => yByProcess.has(note.process) && matchesFilter(note));
-  const scale = scaleOf(diagram, LANE_LABEL_WIDTH, Math.max(LANE_LABEL_WIDTH + 40, width - MARGIN_RIGHT_PX));
+  const right = Math.max(LANE_LABEL_WIDTH + 40, width - MARGIN_RIGHT_PX);
+  const xOf = timeScale(diagram, { x: LANE_LABEL_WIDTH, w: right - LANE_LABEL_WIDTH });
   const bars = stretchesOf(input, messages, notes).flatMap(({ process, from, to, role }) => {
     const y = yByProcess.get(process);
     return y === undefined || to <= from
       ? []
-      : [{ role, y, left: Math.max(LANE_LABEL_WIDTH, scale.x(from)), right: scale.x(to) }];
+      : [{ role, y, left: Math.max(LANE_LABEL_WIDTH, xOf(from)), right: xOf(to) }];
   });
   // An arrow ends at the edge of a role's bar, so that it does not cross the bar's label.
   const arrowEndOf = (process: ProcessId, at: SimTime, other: ProcessId): Point => {
-    const [x, y] = [scale.x(at), yByProcess.get(process) ?? 0];
+    const [x, y] = [xOf(at), yByProcess.get(process) ?? 0];
     const isOnBar = bars.some(
       (bar) => bar.role !== null && bar.y === y && x >= bar.left - 1 && x <= bar.right + 1,
     );
@@ -177,17 +181,17 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       .filter(({ event }) => filter.region === null || event.kind !== 'raft.role-changed')
       .map((note) => ({
         note,
-        point: { x: scale.x(note.at), y: yByProcess.get(note.process) ?? 0 },
+        point: { x: xOf(note.at), y: yByProcess.get(note.process) ?? 0 },
         major: isMajorEvent(note.event.kind),
       })),
-    ticks: scale.ticks,
+    ticks: timeTicks(xOf, TICK_SPACING_PX),
     left: LANE_LABEL_WIDTH,
-    right: Math.max(LANE_LABEL_WIDTH + 40, width - MARGIN_RIGHT_PX),
+    right,
     top: MARGIN_TOP_PX,
     height: Math.max(input.height, MARGIN_TOP_PX + lanePitch * rows.length + 2),
     neededHeight: MARGIN_TOP_PX + LANE_MIN * leadingRows.length + 2,
     to: diagram.to,
-    x: scale.x,
+    x: xOf,
   };
 }
 
@@ -235,32 +239,6 @@ function stretchesOf(
   });
   return [...diskBars, ...roles];
 }
-
-interface Scale {
-  x(at: SimTime): number;
-  readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
-}
-
-function scaleOf({ from, to }: SpaceTimeDiagramData, left: number, right: number): Scale {
-  const span = Math.max(1, to - from);
-  const x = (at: SimTime) => left + ((at - from) / span) * (right - left);
-  return { x, ticks: roundTickTimes(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };
-}
-
-/** Returns about `count` round times between `from` and `to`, for the ticks of an axis. */
-export function roundTickTimes(from: SimTime, to: SimTime, count: number): SimTime[] {
-  const roughStepUs = (to - from) / Math.max(1, count);
-  const tickStepUs = TICK_STEPS_US.find((step) => step >= roughStepUs) ?? 60_000_000;
-  const first = Math.ceil(from / tickStepUs) * tickStepUs;
-  const tickTimes: SimTime[] = [];
-  for (let at = first; at <= to; at += tickStepUs) tickTimes.push(at);
-  return tickTimes;
-}
-
-const TICK_STEPS_US: readonly number[] = [
-  10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 200_000, 500_000,
-  1_000_000, 2_000_000, 5_000_000, 10_000_000, 30_000_000,
-];
 
 /** Returns the arrow that passes closest to `point`, or null if none is within a few pixels. */
 export function arrowAt(layout: SpaceTimeLayout, point: Point): SpaceTimeArrow | null {

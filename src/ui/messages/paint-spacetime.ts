@@ -284,26 +284,16 @@ function paintAxis(ctx: CanvasContext, layout: SpaceTimeLayout, colours: Palette
   ctx.textAlign = 'center';
   ctx.textBaseline = 'middle';
   let nextFreeX = -Infinity;
-  const digits = digitsOf(layout);
-  for (const { at, x } of layout.ticks) {
+  for (const { x, label } of layout.ticks) {
     ctx.strokeStyle = colours.hairline;
     ctx.lineWidth = 1;
     strokeLine(ctx, Math.round(x) + 0.5, layout.top - 6, Math.round(x) + 0.5, layout.height);
-    const tickLabel = `${(at / 1e6).toFixed(digits)} s`;
-    const halfLabelWidth = textWidth(tickLabel, FONTS.axis) / 2;
+    const halfLabelWidth = textWidth(label, FONTS.axis) / 2;
     if (x - halfLabelWidth < nextFreeX || x + halfLabelWidth > layout.right + 14) continue;
     ctx.fillStyle = colours.ink3;
-    ctx.fillText(tickLabel, x, 10);
+    ctx.fillText(label, x, 10);
     nextFreeX = x + halfLabelWidth + 10;
   }
-}
-
-/** Returns how many decimals the time axis's labels get: at least three, and enough to distinguish neighbouring ticks. */
-function digitsOf({ ticks }: SpaceTimeLayout): number {
-  const [first, second] = ticks;
-  const tickStepUs = first === undefined || second === undefined ? 1_000 : second.at - first.at;
-  if (tickStepUs >= 1_000) return 3;
-  return tickStepUs >= 100 ? 4 : 6;
 }
 
 function paintLanes(

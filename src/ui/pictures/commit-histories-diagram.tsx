@@ -1,3 +1,4 @@
+import { linkVertical } from 'd3-shape';
 import { TS_ZERO } from '../../model/ts.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
@@ -80,8 +81,7 @@ export function CommitHistoriesDiagram({
 }
 
 function thread(x0: number, y0: number, x1: number, y1: number): string {
-  const middle = (y0 + y1) / 2;
-  return `M${x0} ${y0}C${x0} ${middle} ${x1} ${middle} ${x1} ${y1}`;
+  return linkVertical()({ source: [x0, y0], target: [x1, y1] }) ?? '';
 }
 
 function Txn({

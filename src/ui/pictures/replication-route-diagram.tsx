@@ -1,3 +1,4 @@
+import { linkHorizontal } from 'd3-shape';
 import type { ReactNode } from 'react';
 import type { StoreId } from '../../model/ids.ts';
 import { firstTrueKey } from '../base/first-true.ts';
@@ -195,8 +196,7 @@ function across(from: Rect, to: Rect, share: number, gate: number): string {
   const [x0, y0, y1] = [from.x + from.w, from.y + from.h * share, to.y + to.h / 2];
   if (to.x < from.x) return `M${from.x} ${from.y + from.h / 2}L${to.x + to.w} ${y1}`;
   if (from.x >= gate) return `M${from.x + from.w / 2} ${from.y + from.h / 2}L${to.x + to.w / 2} ${y1}`;
-  const bendX = (x0 + gate) / 2;
-  return `M${x0} ${y0}C${bendX} ${y0} ${bendX} ${y1} ${gate} ${y1}H${to.x}`;
+  return `${linkHorizontal()({ source: [x0, y0], target: [gate, y1] })}H${to.x}`;
 }
 
 function within(from: Rect, to: Rect): string {

@@ -1,3 +1,4 @@
+import { scaleLinear } from 'd3-scale';
 import { firstTrueKey } from '../base/first-true.ts';
 import { formatAge, secondsWithTenths } from '../strings/format.ts';
 import { rect } from '../base/geometry.ts';
@@ -110,7 +111,7 @@ export function SimplifiedResolvedTsPicture({
   const resolvedTsBox = columnsBox(area, h * 0.42, h * 0.58);
   const rangeMs =
     Math.max(1_200, checkpointAgeMs ?? 0, ...columns.flatMap(({ ageMs }) => ageMs ?? [])) * 1.25;
-  const y = (ageMs: number) => resolvedTsBox.y + (ageMs / rangeMs) * resolvedTsBox.h;
+  const y = scaleLinear([0, rangeMs], [resolvedTsBox.y, resolvedTsBox.y + resolvedTsBox.h]);
   const columnWidth = resolvedTsBox.w / columns.length;
   return (
     <SvgFigure area={area} name={words.resolvedTs}>

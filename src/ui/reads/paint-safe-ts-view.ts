@@ -11,6 +11,7 @@ import { xOfWrite } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
+import { ageScale } from '../tide/age-scale.ts';
 import { nameLevels } from '../tide/level-names.ts';
 import { paintLineToRootCause, tideWithStripAbove } from '../tide/paint-cause-line.ts';
 import { timestampAgeUs, paintResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
@@ -45,7 +46,7 @@ export function paintSafeTsView(context: PaintContext, depthUs: number, ease: Ea
   const box = layout.tide;
   const reader = readClientOfSafeTsView(readClientsAt(frame, state.journal, now), state.reader);
   if (box === null || reader === undefined) return;
-  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const yOf = ageScale(box, depthUs);
   const columns = safeTsColumns(frame, axis.columns, reader.az).map((column): Levels => {
     const timestampLevel = (name: string, ts: Ts) =>
       ts === TS_ZERO

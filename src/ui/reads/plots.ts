@@ -9,12 +9,12 @@ import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/char
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { tooltipFormatter } from '../chart/tooltip.ts';
+import { linearScale } from '../chart/scales.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes, eventMarkLayers } from '../chart/annotations.ts';
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
-import { innerTicks } from '../chart/ticks.ts';
+import { innerTicks, roundUpToNiceNumber } from '../../axis/values.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { hasRangeButtonsBesideTitle } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
@@ -114,7 +114,7 @@ function latencyPlot(
   const values: ValueAxis = {
     box,
     scale: {
-      heightOf: (us) => us / axisTopUs,
+      ...linearScale(axisTopUs),
       ticks: (count) => innerTicks(targetAxisTopUs, count).filter((us) => us < axisTopUs),
     },
     padding: { top: 0, bottom: Math.min(box.h / 8, 26 * unit) },

@@ -10,7 +10,7 @@ import { linearScale } from '../chart/scales.ts';
 import { ChartScrubber } from '../chart/chart-scrubber.tsx';
 import { roundedPanelShape } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
+import { roundUpToNiceNumber } from '../../axis/values.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';

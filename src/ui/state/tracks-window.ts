@@ -1,6 +1,6 @@
 import { RANGE_MIN_US } from '../../model/range.ts';
 import type { TimeRange } from '../../model/range.ts';
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
+import { roundUpToNiceNumber } from '../../axis/values.ts';
 import { US_PER_MIN, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';

@@ -8,8 +8,7 @@ import { yOfValue } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes } from '../chart/annotations.ts';
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
-import { linearTicks } from '../chart/ticks.ts';
+import { linearTicks, roundUpToNiceNumber } from '../../axis/values.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { highestValueOf } from './optional-curves.ts';
 

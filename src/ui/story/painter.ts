@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { CanvasContext } from '../base/canvas.ts';
-import { clamp, contains, inflateRect } from '../base/geometry.ts';
+import { contains, inflateRect } from '../base/geometry.ts';
 import { LabelPlacer } from '../base/place-labels.ts';
 import { paintLettering } from '../stage/canvas-labels.ts';
 import type { UiState } from '../state/store.ts';
@@ -12,6 +12,7 @@ import type { TimeWindow } from '../state/chart-window.ts';
 import { MessageArrowAnimator } from '../stage/arrows.ts';
 import { paintRegionBins, paintHighlights } from '../stage/paint-cluster.ts';
 import { paintMessages, type PaintedArrow } from '../stage/paint-messages.ts';
+import { ageScale } from '../tide/age-scale.ts';
 import { timestampAgeUs, paintResolvedTsView } from '../tide/paint-resolved-ts-view.ts';
 import { paintFollowedWrite, paintWriteTraffic } from '../stage/paint-writes.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
@@ -233,7 +234,7 @@ export class StagePainter {
     txns?.paintLocksOnResolvedTsView(context, tide, columns, depthUs, checkpointY);
     return narrative.followed === null
       ? null
-      : tide.y + clamp(timestampAgeUs(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;
+      : ageScale(tide, depthUs)(timestampAgeUs(narrative.followed.ts, context));
   }
 }
 

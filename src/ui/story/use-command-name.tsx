@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { timeScale } from '../../axis/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
-import { fractionOfWindow, xOfTime } from '../chart/time-scale.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import type { UiState } from '../state/store.ts';
 import { useTimelineFlags } from '../transport/use-flags.ts';
@@ -17,17 +17,18 @@ export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, 
   );
   const at = pointed === 'newest' ? shownFlags.at(-1)?.at : pointed;
   const words = shownFlags.flatMap((flag) => (flag.at === at ? flag.words : [])).join('\n');
-  const windowFraction = fractionOfWindow(window, at ?? 0);
+  const xOf = timeScale(window, box);
+  const left = xOf(at ?? 0);
   const style = {
-    left: box.x + windowFraction * box.w,
+    left,
     top: box.y + 2,
     maxWidth: box.w,
-    translate: `${-100 * windowFraction}%`,
+    translate: `${(-100 * (left - box.x)) / box.w}%`,
   };
   return {
     point,
     lineAt(x: number, reachPx: number): SimTime | null {
-      const distanceOf = (flag: { at: SimTime }) => Math.abs(xOfTime({ box, window }, flag.at) - x);
+      const distanceOf = (flag: { at: SimTime }) => Math.abs(xOf(flag.at) - x);
       return (
         shownFlags
           .filter((flag) => distanceOf(flag) <= reachPx)

@@ -15,6 +15,7 @@ import { columnGapFor } from '../stage/layout.ts';
 import { drawDot, withOpacity, horizontalLine, stroke, tracePath } from '../base/pen.ts';
 import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
+import { ageScale } from './age-scale.ts';
 import { paintLineToRootCause } from './paint-cause-line.ts';
 import { nameLevels } from './level-names.ts';
 import { lineToRootCause } from '../causes/root-cause-line.ts';
@@ -53,7 +54,7 @@ export function paintResolvedTsView(
   depthUs: number,
 ): number | null {
   const { colours, state, now, changefeed } = context;
-  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const yOf = ageScale(box, depthUs);
   const feedCheckpoint = checkpointOf(lagCurveOf(state.journal?.lags, changefeed));
   const checkpoint =
     feedCheckpoint === null ? null : { ts: feedCheckpoint.ts, y: yOf(lagAt(feedCheckpoint, now)) };

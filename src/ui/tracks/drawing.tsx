@@ -2,7 +2,6 @@ import { useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import type { Tracks } from '../../model/tracks.ts';
 import { layoutTracks } from '../../tracks/layout.ts';
 import type { TracksLayout, TracksLayoutOptions } from '../../tracks/layout.ts';
-import { xAtTime } from '../../tracks/readings.ts';
 import type { Size } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -70,7 +69,7 @@ export function TracksDrawing({
   // The playhead moves in every animation frame, so it is an element that neither React nor the canvas has to update.
   useLayoutEffect(() => {
     const { range } = layout;
-    const xOf = (at: number) => scale * xAtTime(layout, Math.max(range.from, Math.min(range.to, at)));
+    const xOf = (at: number) => scale * layout.xOfTime(Math.max(range.from, Math.min(range.to, at)));
     const place = ({ cursor, draggedRange, range: chosen }: UiState) => {
       const { from = Infinity, to = -Infinity } = draggedRange ?? chosen ?? {};
       if (playhead.current === null || selected.current === null) return;

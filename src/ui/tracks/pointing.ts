@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TracksLayout } from '../../tracks/layout.ts';
 import type { Reading, Spot } from '../../tracks/pen.ts';
-import { eventsAmong, readAt, timeAtX, xAtTime } from '../../tracks/readings.ts';
+import { eventsAmong, readAt, timeAtX } from '../../tracks/readings.ts';
 import { clamp } from '../base/geometry.ts';
 
 /** The place in the Timeline that the pointer or the keyboard is at. */
@@ -62,7 +62,7 @@ function pointedAtEvent(strip: Strip, event: Spot & { readonly at: SimTime }, fr
 
 function pointedInStrip(layout: TracksLayout, strip: Strip, at: SimTime): Pointed {
   const { part, y, h, name, track } = strip;
-  const x = xAtTime(layout, at);
+  const x = layout.xOfTime(at);
   const found =
     pointedAt(layout, part, x, y + Math.max(h / 2, h - 8)) ?? pointedAt(layout, part, x, y + h / 3);
   const reading = { title: name, details: [], at, track };

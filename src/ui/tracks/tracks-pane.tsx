@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { TracksLayout } from '../../tracks/layout.ts';
-import { timeAtX, xAtTime } from '../../tracks/readings.ts';
+import { timeAtX } from '../../tracks/readings.ts';
 import { ARROW_KEY_STEPS } from '../base/arrow-keys.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point, Size } from '../base/geometry.ts';
@@ -135,7 +135,7 @@ export function zoomCenter({ range: { from, to } }: Pick<TracksLayout, 'range'>,
 /** Returns where a pointed place is in the pane; null if a zoom or a pan has moved it out of view. */
 function placeOf({ part, y, at }: Pointed, layout: TracksLayout, scrollTop: number): Point | null {
   if (at < layout.range.from || at > layout.range.to) return null;
-  return { x: xAtTime(layout, at), y: part === 'head' ? y : layout.head.height + y - scrollTop };
+  return { x: layout.xOfTime(at), y: part === 'head' ? y : layout.head.height + y - scrollTop };
 }
 
 const TOOLTIP_GAP_PX = 14;

@@ -6,7 +6,7 @@ import type { Plot, PlotLayer, Sample, TimeAxis } from '../chart/chart.ts';
 import { plotShapes, yOfValue } from '../chart/plot.ts';
 import { linearScale, logScale, type Scale } from '../chart/scales.ts';
 import { text, verticalLineShape, type Shape } from '../chart/shapes.ts';
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
+import { logTicks } from '../../axis/values.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import {
   formatPlottedValue,
@@ -119,13 +119,10 @@ function scaleFor(values: readonly number[], isCount: boolean): Scale {
     return isCount ? { ...scale, ticks: (count) => scale.ticks(Math.min(count, axisTop)) } : scale;
   }
   const [low, high] = [least / 1.8, most * 1.15];
-  const ticks = (steps: readonly number[], from = low): number[] => {
-    const tick = roundUpToNiceNumber(from, steps);
-    return tick > high ? [] : [tick, ...ticks(steps, tick * 1.01)];
-  };
+  const fineTicks = logTicks(low, high, [1, 2, 5]);
   return {
     ...logScale(low, high),
-    ticks: (count) => ticks(ticks([1, 2, 5]).length <= count + 2 ? [1, 2, 5] : [1]),
+    ticks: (count) => (fineTicks.length <= count + 2 ? fineTicks : logTicks(low, high, [1])),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { LockRow } from '../../model/txn.ts';
 import { roundRect } from '../base/canvas.ts';
-import { clamp, rect } from '../base/geometry.ts';
+import { rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { slideInto } from '../base/place-labels.ts';
 import { drawDot, stroke } from '../base/pen.ts';
@@ -9,6 +9,7 @@ import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 import { titleOfDrawnTxn } from '../subjects/transactions.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
+import { ageScale } from '../tide/age-scale.ts';
 import { tideWithStripAbove } from '../tide/paint-cause-line.ts';
 import { timestampAgeUs } from '../tide/paint-resolved-ts-view.ts';
 import type { ResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
@@ -41,7 +42,7 @@ export function paintLocksOnResolvedTsView(
   checkpointY: number | null,
 ): void {
   const drawnTxns = context.txns?.drawn ?? [];
-  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const yOf = ageScale(box, depthUs);
   const tide: Tide = { box, columns, yOf, checkpointY, radius: Math.max(8, 11 * context.unit) };
   const locksByTxn = drawnTxns.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
   for (const { txn, locks } of locksByTxn) paintLocks(context, txn, locks, tide);

@@ -1,3 +1,4 @@
+import { timeScale, timeTicks } from '../../axis/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
@@ -8,7 +9,6 @@ import { refTo } from '../base/refs.ts';
 import type { TxnRenderState } from '../stage/render-state.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
-import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
 import { firstFittingText, txnLabelWidth } from './text.ts';
@@ -17,7 +17,7 @@ const ROWS_MAX = 4;
 const HEARTBEATS_MAX = 60;
 const AXIS_PX = 22;
 const LEAST_SPAN_US = 1_000_000;
-const TICKS_S = [0.2, 0.5, 1, 2, 5, 10, 20, 60, 120, 600];
+const TICK_SPACING_PX = 84;
 
 interface Phase {
   readonly is: 'locks' | 'wait' | 'hold' | 'delivery';
@@ -53,21 +53,16 @@ export function TxnTimelineChart({
     layout.isCompact ? 22 : Math.max(112, 136 * layout.unit),
   ];
   const w = box.w - left - aheadW - 8;
-  const spanUs = Math.max(LEAST_SPAN_US, until - from);
-  const xOf = (at: SimTime) => left + ((Math.min(at, until) - from) / spanUs) * w;
-  const stepUs = 1e6 * (TICKS_S.find((step) => ((step * 1e6) / spanUs) * w >= 84) ?? 3_600);
-  const first = Math.ceil(from / stepUs);
-  const ticks = Array.from(
-    { length: Math.max(0, Math.floor(until / stepUs) - first + 1) },
-    (_, i) => (first + i) * stepUs,
-  );
+  const scale = timeScale({ from, to: Math.max(until, from + LEAST_SPAN_US) }, { x: left, w });
+  const xOf = (at: SimTime) => scale(Math.min(at, until));
+  const ticks = timeTicks(scale, TICK_SPACING_PX).filter(({ at }) => at <= until);
   const rowH = Math.min(62, (box.h - AXIS_PX - 6) / shownTimelines.length);
   const tickAt = (at: SimTime) => rectStyle(rect(xOf(at), 8, 0, box.h - AXIS_PX - 8));
   return (
     <>
-      {ticks.map((at) => (
+      {ticks.map(({ at, label }) => (
         <span key={at} aria-hidden="true" className="txn-tick num" style={tickAt(at)}>
-          {(until < now || xOf(now) - xOf(at) > 38) && <small>{seconds(at)}</small>}
+          {(until < now || xOf(now) - xOf(at) > 38) && <small>{label}</small>}
         </span>
       ))}
       {shownTimelines.map((timeline, i) => (

@@ -8,7 +8,7 @@ import type { TimeWindow } from '../state/chart-window.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import { END_LABEL_WIDTH, LABEL_Y, stripXOf } from './layout-strip.ts';
+import { END_LABEL_WIDTH, LABEL_Y, PENNANT_PX } from './layout-strip.ts';
 import type { StripAxis, StripFlag } from './layout-strip.ts';
 
 export const FLAG_FONT = { px: 11, weight: 500 };
@@ -35,17 +35,17 @@ export function paintTrack(
     ctx.fill();
   };
   fillTrackTo(track.x + track.w, colours.hairline);
-  fillTrackTo(stripXOf(axis, newest), colours.shallow);
+  fillTrackTo(axis.xOf(newest), colours.shallow);
   if (window !== null) {
-    fillTrackTo(stripXOf(axis, cursor), colours.water);
-    const from = stripXOf(axis, window.from);
+    fillTrackTo(axis.xOf(cursor), colours.water);
+    const from = axis.xOf(window.from);
     ctx.strokeStyle = colours.ink3;
     ctx.globalAlpha = 0.55;
-    strokeRoundRect(ctx, rect(from - 2, track.y - 4, stripXOf(axis, window.to) - from + 4, track.h + 8), 5);
+    strokeRoundRect(ctx, rect(from - 2, track.y - 4, axis.xOf(window.to) - from + 4, track.h + 8), 5);
     ctx.globalAlpha = 1;
   }
   ctx.beginPath();
-  ctx.arc(stripXOf(axis, cursor), track.y + track.h / 2, 6, 0, 2 * Math.PI);
+  ctx.arc(axis.xOf(cursor), track.y + track.h / 2, 6, 0, 2 * Math.PI);
   ctx.fillStyle = window === null ? colours.panel : colours.ink;
   ctx.strokeStyle = window === null ? colours.ink : colours.panel;
   ctx.lineWidth = 1.5;
@@ -72,7 +72,7 @@ export function paintFlags(
   ctx.fillStyle = colours.ink2;
   ctx.fillText(say.dock.run, 0, track.y + track.h / 2);
   ctx.lineWidth = 1.2;
-  for (const { flag, x, labelX } of flags) {
+  for (const { flag, x, text, textX } of flags) {
     const colour =
       flag.command === null || flag.kind === 'refused'
         ? timelineMarkColour(flag.kind, colours)
@@ -82,11 +82,11 @@ export function paintFlags(
     ctx.beginPath();
     ctx.moveTo(x, track.y + track.h);
     ctx.lineTo(x, LABEL_Y - 5);
-    ctx.lineTo(x + 7, LABEL_Y - 1);
+    ctx.lineTo(x + PENNANT_PX, LABEL_Y - 1);
     ctx.lineTo(x, LABEL_Y + 3);
     if (!flag.pending) ctx.fill();
     ctx.stroke();
     ctx.fillStyle = flag.kind === 'violation' ? colours.bad : colours.ink2;
-    if (labelX !== null) ctx.fillText(flag.words, labelX, LABEL_Y);
+    ctx.fillText(text, textX, LABEL_Y);
   }
 }

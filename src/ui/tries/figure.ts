@@ -8,7 +8,7 @@ import { layOutChart } from '../chart/layout.ts';
 import { yOfValue } from '../chart/plot.ts';
 import { linearScale, logScale } from '../chart/scales.ts';
 import { text, type Shape } from '../chart/shapes.ts';
-import { roundUpToNiceNumber } from '../../model/ticks.ts';
+import { roundUpToNiceNumber } from '../../axis/values.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import type { Palette } from '../theme/palette.ts';
 import { triesStrings, type TryRow } from './rows.ts';

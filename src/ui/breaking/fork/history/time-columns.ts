@@ -1,3 +1,5 @@
+import { sum } from 'd3-array';
+import { scaleLinear } from 'd3-scale';
 import type { ProcessId } from '../../../../model/ids.ts';
 import { US_PER_S } from '../../../../model/time.ts';
 import type { SimTime } from '../../../../model/time.ts';
@@ -40,18 +42,19 @@ export function columnTimeScale(
       const gapUs = (segmentStarts[j + 1] ?? to.at) - at;
       return Math.log1p(gapUs / LOG_SCALE_UNIT_US) + (3 * gapUs) / (to.at - from.at);
     });
-    const weightBefore = (j: number) => weights.slice(0, j).reduce((sum, weight) => sum + weight, 0);
+    const weightBefore = (j: number) => sum(weights.slice(0, j));
     return segmentStarts.map((at, j) => ({
       at,
       x: from.x + ((to.x - from.x) * weightBefore(j)) / weightBefore(segmentStarts.length),
     }));
   });
-  return (at, lane) => {
-    const exactStepX = steps[moments.findIndex((moment) => moment.at === at && moment.process === lane)];
-    const i = knots.findIndex((knot) => knot.at >= at);
-    const [a, b] = [knots[i - 1], knots[i]];
-    if (exactStepX !== undefined || a === undefined || b === undefined)
-      return exactStepX ?? (i === 0 ? left : right);
-    return a.x + ((b.x - a.x) * (at - a.at)) / (b.at - a.at);
-  };
+  const xOf = scaleLinear(
+    knots.map(({ at }) => at),
+    knots.map(({ x }) => x),
+  ).clamp(true);
+  // Of several knots at one time, the scale would take the last, but that time begins at the first.
+  return (at, lane) =>
+    steps[moments.findIndex((moment) => moment.at === at && moment.process === lane)] ??
+    knots.find((knot) => knot.at === at)?.x ??
+    xOf(at);
 }
