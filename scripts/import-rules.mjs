@@ -130,7 +130,7 @@ const listed = [
   // Facts about real clusters share only `model/placement` with the simulated PD, so a test can compare them.
   { path: DUMP, may: [BASE, MODEL, SCENARIO], packages: ['yaml'], pure: true },
   // The search decides what to run and runs nothing, so that the page can steer it without loading the engine.
-  { path: HUNT, may: [BASE, MODEL, SCENARIO], pure: true },
+  { path: HUNT, may: [BASE, MODEL, FAULTS, SCENARIO], pure: true },
 
   // One folder per simulated server, and two libraries: `timestamps/` is shared by PD and TiKV, `tikv-client/` by
   // everybody who reads and writes a TiKV cluster.

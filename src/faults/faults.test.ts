@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { FaultParams } from './index.ts';
 import { FAULTS, findFault } from './index.ts';
+import { targetsOf } from '../model/fault-targets.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 
@@ -27,6 +28,16 @@ describe.each(FAULTS.map((kind) => [kind.id, kind] as const))('%s', (id, kind) =
     expect(kind.check(checked.value)).toEqual(checked);
   });
 
+  test('targets exactly the processes and zones among its parameters', () => {
+    const checked = kind.check(kind.example);
+    if (!checked.ok) throw new Error(errorOf(id, kind.example));
+    const named = kind.params
+      .filter(({ type }) => type === 'az' || type === 'process' || type === 'endpoint')
+      .map(({ name, type }) => `${type === 'az' ? 'az:' : ''}${checked.value[name]}`);
+    const { processes, zones } = targetsOf(kind.says(checked.value));
+    expect(new Set([...processes, ...zones.map((zone) => `az:${zone}`)])).toEqual(new Set(named));
+  });
+
   test('refuses what it does not know', () => {
     expect(errorOf(id, { ...kind.example, colour: 'red' })).toMatch(
       `fault ${id}: no parameter "colour"; it takes `,
@@ -48,6 +59,15 @@ test('a zone cut off is cut both ways from every other zone and from none within
     { type: 'link-cut', from: 'az:az-2', to: 'az:az-3' },
     { type: 'link-cut', from: 'az:az-3', to: 'az:az-2' },
   ]);
+});
+
+test('a parameter that only looks like a server is not a target', () => {
+  expect(targetsOf(['fault.worker-stalled', 'store-1', 'apply', 0]).processes).toEqual(['store-1']);
+  expect(targetsOf(['fault.link-cut', 'az:one', 'store-1', 'both'])).toEqual({
+    part: 'network',
+    processes: ['store-1'],
+    zones: ['one'],
+  });
 });
 
 test('a link can be cut one way only', () => {

@@ -1,3 +1,4 @@
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ExplainingRecord } from './evidence-finders.ts';
@@ -44,11 +45,7 @@ export function processesAffectedBy({
   event,
 }: Pick<ExplainingRecord, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
-  const [name, first, second] = event.says;
-  if (name === 'fault.zone-cut-off') return [];
-  return (name.startsWith('fault.link-') ? [first, String(second)] : [first]).filter(
-    (end) => !end.startsWith('az:'),
-  );
+  return targetsOf(event.says).processes;
 }
 
 /**

@@ -28,11 +28,6 @@ export function processesToRestart(zone: ZoneId, world: World): Process[] {
   );
 }
 
-/** Returns the zone of an endpoint, such as `az-1` for `az:az-1`; null if the endpoint is a process. */
-export function zoneOfEndpoint(endpoint: string): ZoneId | null {
-  return endpoint.startsWith('az:') ? endpoint.slice(3) : null;
-}
-
 function ofZone(zone: ZoneId, world: World): Process[] {
   return [...world.allProcesses()].filter((process) => process.zone === zone && process.kind !== 'client');
 }

@@ -1,4 +1,6 @@
+import { faultStatementOf } from '../../faults/index.ts';
 import type { Action } from '../../model/command.ts';
+import { isTargetedBy, targetsOf } from '../../model/fault-targets.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ReplicationReport } from '../../model/report.ts';
 
@@ -43,8 +45,8 @@ export function relayAgentFaultName(action: Action, frame: Frame): string | null
     frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store),
   );
   const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && relayingStores.has(id));
-  const isOne = (end: unknown): boolean =>
-    agents.some(({ process, az: zone }) => end === process || end === zone || end === `az:${zone}`);
+  const isOne = (id: string): boolean =>
+    agents.some(({ process, az: zone }) => id === process || id === zone);
   switch (action.do) {
     case 'kill':
       return isOne(action.process) ? 'agent killed' : null;
@@ -55,10 +57,10 @@ export function relayAgentFaultName(action: Action, frame: Frame): string | null
     case 'labelStore':
       return agents.some(({ id }) => id === action.store) ? 'agent relabelled' : null;
     case 'fault': {
-      const { az: zone, process, from, to } = action.with;
-      if (action.fault.endsWith('-disk')) return isOne(process) ? 'agent with a slow disk' : null;
-      const cutsNetwork = action.fault === 'partition-az' || action.fault === 'cut-link';
-      return cutsNetwork && [zone, from, to].some(isOne) ? 'agent cut off' : null;
+      const fault = faultStatementOf(action);
+      if (fault === null || !agents.some(({ process, az }) => isTargetedBy(fault, process, az))) return null;
+      if (targetsOf(fault).part === 'disk') return 'agent with a slow disk';
+      return fault[0] === 'fault.zone-cut-off' || fault[0] === 'fault.link-cut' ? 'agent cut off' : null;
     }
     default:
       return null;

@@ -1,3 +1,4 @@
+import { isTargetedBy, targetsOf } from '../../model/fault-targets.ts';
 import type { FaultRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { TimeRange } from '../../model/range.ts';
@@ -147,8 +148,7 @@ function identityOf(process: Process): Identity {
 
 /** True if a fault other than a clock's is about this server or its zone. */
 function names({ says }: FaultRow, { id, zone }: Process): boolean {
-  if (says[0] === 'fault.zone-cut-off') return says[1] === zone;
-  return says[0] !== 'fault.clock-skewed' && says.some((each) => each === id || each === `az:${zone}`);
+  return targetsOf(says).part !== 'clock' && isTargetedBy(says, id, zone);
 }
 
 /** Returns the processes that have a lease in etcd; null while etcd is down, when no lease begins or expires. */

@@ -1,4 +1,6 @@
+import { faultStatementOf } from '../../faults/index.ts';
 import { rootCausesOf, type WaiterWithCause } from '../../model/cause.ts';
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 
@@ -35,7 +37,7 @@ export function suspectsOf(
     ...cause.who,
   ]);
   const waiting = waits.flatMap(({ what }) => (what[0] === 'waiter.changefeed' ? what[1] : []));
-  const touched = incident.toReversed().flatMap(targetsOf);
+  const touched = incident.toReversed().flatMap(subjectsOf);
   // A backlog that grows slowly raises the lag long before it counts as a wait.
   const unnamed = [
     ...(lags && waiting.length === 0 ? BACKLOG : []),
@@ -68,9 +70,14 @@ function zoneOf(process: string, world: World): string[] {
   return world.hasProcess(process) ? [`az:${world.process(process).zone}`] : [];
 }
 
-function targetsOf(command: ScenarioCommand): string[] {
-  const fields: Readonly<Record<string, unknown>> = { ...command, ...('with' in command && command.with) };
-  return Object.entries(fields).flatMap(([name, value]) => {
+/** Returns the servers, zones and changefeeds that a command acts on. */
+function subjectsOf(command: ScenarioCommand): string[] {
+  const fault = command.do === 'fault' ? faultStatementOf(command) : null;
+  if (fault !== null) {
+    const { processes, zones } = targetsOf(fault);
+    return [...processes, ...zones.map((zone) => `az:${zone}`)];
+  }
+  return Object.entries(command).flatMap(([name, value]: [string, unknown]) => {
     if (typeof value === 'number') return name === 'store' || name === 'to' ? `store-${value}` : [];
     if (typeof value !== 'string') return [];
     if (name === 'az') return `az:${value}`;

@@ -1,5 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
+import { faultStatementOf } from '../../faults/index.ts';
 import type { Action } from '../../model/command.ts';
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
@@ -82,6 +84,6 @@ export function drawReplacementCommands(
 /** Returns the processes that a command kills, pauses or injects a fault into. */
 function processesOf(command: ScenarioCommand): readonly string[] {
   if (command.do === 'kill' || command.do === 'terminate' || command.do === 'pause') return [command.process];
-  if (command.do !== 'fault') return [];
-  return ['process', 'from', 'to'].flatMap((name) => command.with[name]?.toString() ?? []);
+  const fault = command.do === 'fault' ? faultStatementOf(command) : null;
+  return fault === null ? [] : targetsOf(fault).processes;
 }

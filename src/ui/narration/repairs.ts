@@ -3,6 +3,7 @@ import { faultEndingCommands } from '../../hunt/fault-repairs.ts';
 import { blocksUntilUserActs, waitNeedsUserAction, currentWaitsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { Frame } from '../../model/frame.ts';
 import { blocksUserOperators } from '../../model/operator-priority.ts';
 import type { UnfulfilledCommand } from '../../model/outcome.ts';
@@ -71,9 +72,10 @@ export function remainingRepairButtons(
     addRepair({ do: signal, process: id }, words[signal](say.story.process(id)));
     if (health === 'down') addRepair({ do: 'restartAz', az }, words.restartAz(zoneNameIn(frame, az)));
   }
-  const isGone = (name: unknown) => frame.processes.some((row) => row.id === name && row.isGone);
+  const isGone = (name: string) => frame.processes.some((row) => row.id === name && row.isGone);
   for (const { id, says } of frame.faults)
-    if (!says.some(isGone)) addRepair({ do: 'heal', id }, words.heal(describeCause(says, frame)));
+    if (!targetsOf(says).processes.some(isGone))
+      addRepair({ do: 'heal', id }, words.heal(describeCause(says, frame)));
   for (const { id, state } of frame.recovery === null ? frame.changefeeds : [])
     if (state === 'stopped' || state === 'failed')
       addRepair({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);

@@ -1,4 +1,5 @@
 import type { Action } from '../../model/command.ts';
+import { isTargetedBy } from '../../model/fault-targets.ts';
 import type { CaptureRow, Frame, RegionRow, StoreRow } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
@@ -182,9 +183,7 @@ function nextLeaderOf(
   const isVoter = (store: StoreId) =>
     frame.peers.some((peer) => peer.region === region.id && peer.store === store && !peer.learner);
   const faultsOf = ({ process, az }: StoreRow) =>
-    frame.faults.filter(({ says }) =>
-      says.some((each) => each === process || each === az || each === `az:${az}`),
-    ).length;
+    frame.faults.filter(({ says }) => isTargetedBy(says, process, az)).length;
   const followers = frame.stores
     .filter(
       ({ id, health }) =>

@@ -1,4 +1,5 @@
 import type { ActionOf } from '../../model/command.ts';
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { injectableErrorsOf, nameOfError } from '../../model/target-errors.ts';
@@ -133,11 +134,11 @@ function asking(
 
 function healOffers(frame: Frame): readonly OfferedMenuAction[] {
   return frame.faults.map((fault) => {
-    const faultAffects = (name: string) => fault.says.some((each) => each === name);
+    const targets = targetsOf(fault.says);
     const targetRefs = frame.processes
-      .filter((process) => faultAffects(process.id))
+      .filter((process) => targets.processes.includes(process.id))
       .flatMap((process) => refsOfProcess(frame, process));
-    const zones = frame.azs.filter((zone) => faultAffects(zone.id) || faultAffects(`az:${zone.id}`));
+    const zones = frame.azs.filter((zone) => targets.zones.includes(zone.id));
     const links = pairsOf(frame.azs).filter(([a, b]) =>
       fault.fault === 'partition-az'
         ? zones.includes(a) || zones.includes(b)

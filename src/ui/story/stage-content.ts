@@ -1,4 +1,6 @@
+import { faultStatementOf } from '../../faults/index.ts';
 import { currentWaitsOf } from '../../model/cause.ts';
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
@@ -78,12 +80,16 @@ function drawsChangefeed({ hasChangefeed, hidden }: StoryViewContents): boolean 
 export function clickedRowsOf({ episode, frame }: UiState): 'zones' | 'below' | null {
   const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;
   if (last === undefined || ('key' in last && !('region' in last))) return null;
-  const fields = last.do === 'fault' ? last.with : last;
-  const names = Object.values(fields).filter((each) => typeof each === 'string');
+  const fault = last.do === 'fault' ? faultStatementOf(last) : null;
+  const targets = fault && targetsOf(fault);
+  const names = targets?.processes ?? Object.values(last).filter((each) => typeof each === 'string');
   const isOfTarget = names.some((each) => frame?.changefeeds.some(({ id }) => isTargetOf(frame, id, each)));
   if (isOfTarget || isCaptureFaultOrRepair(last)) return 'below';
   const isOfZones =
-    'region' in fields || 'store' in fields || names.some((each) => /^(store|pd|az)-/.test(each));
+    (targets?.zones.length ?? 0) > 0 ||
+    'region' in last ||
+    'store' in last ||
+    names.some((each) => /^(store|pd|az)-/.test(each));
   return isOfZones ? 'zones' : 'below';
 }
 

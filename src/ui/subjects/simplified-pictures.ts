@@ -1,7 +1,9 @@
+import { targetsOf } from '../../model/fault-targets.ts';
 import type { Frame, PeerRow, ProcessHealth, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
+import { zoneCutFault } from '../base/cut-zones.ts';
 import { isNonSentinelTs, pdNowMs } from '../base/timestamps.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 
@@ -43,7 +45,8 @@ export interface SimplifiedLockMarker {
 
 export function clusterPictureAt(frame: Frame): ClusterPicture {
   const regions = upstreamRegions(frame.regions).slice(0, REGIONS_MAX);
-  const faultTargets = new Set<unknown>(frame.faults.flatMap(({ says }) => says.slice(1, 2)));
+  // Of a link's two ends only the first is marked. Otherwise, isolating one store would mark all of its peers too.
+  const faulty = new Set(frame.faults.map(({ says }) => targetsOf(says).processes[0]));
   return {
     stores: frame.stores
       .filter(({ cluster }) => cluster === 'upstream')
@@ -55,7 +58,11 @@ export function clusterPictureAt(frame: Frame): ClusterPicture {
           id,
           ...(locks.length > 0 && { locks }),
           health,
-          isTroubled: faultTargets.has(process) || faultTargets.has(zone) || service !== 'Up' || evicted,
+          isTroubled:
+            faulty.has(process) ||
+            zoneCutFault(frame.faults, zone) !== undefined ||
+            service !== 'Up' ||
+            evicted,
           cells: regions.map((region) =>
             cellOf(
               region,
