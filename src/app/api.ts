@@ -1,3 +1,4 @@
+import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
@@ -10,6 +11,8 @@ import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, removeCommand } from '../ui/state/command-edits.ts';
+import type { Controller } from '../ui/state/controller.ts';
+import type { IntentOptions } from '../ui/state/intent.ts';
 import type { Page } from '../ui/state/page.ts';
 import { fetchRangeTable, selectRange, zoomChartTo } from '../ui/state/range.ts';
 import { crashOf } from '../ui/state/store.ts';
@@ -17,7 +20,6 @@ import type { Commands } from '../ui/state/history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
 import { runToOpenFromScenario, runToOpenFromUrl, readScenarioDocument } from './address.ts';
 import type { RunToOpen } from './address.ts';
-import { ApiCallQueue } from './api-call-queue.ts';
 import { withArgumentChecks } from './checked-api.ts';
 import type { RunOpener } from './opener.ts';
 import { isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';
@@ -29,15 +31,24 @@ declare global {
 }
 
 export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): RaftideApi {
-  const callQueue = new ApiCallQueue(ready, () => page.controller.settled());
-  const api: RaftideApi = {
-    version: RELEASE_NAME,
-    ready,
-    ...playingCalls(page, callQueue, opener),
-    ...editingCalls(page, callQueue),
-    ...lookingCalls(page, callQueue),
-    ...rangeCalls(page, callQueue),
+  // Calls enter the controller's queue once the first run is open. They also wait for `tries`, which is a background job and so cannot
+  // hold that queue. Callbacks of one promise run in order, so the calls keep theirs.
+  let canCall: Promise<unknown> = ready;
+  const calls = {
+    ...playingCalls(page, opener),
+    ...editingCalls(page),
+    ...lookingCalls(page),
+    ...rangeCalls(page),
   };
+  const api: RaftideApi = { version: RELEASE_NAME, ready, ...calls };
+  for (const [name, call] of Object.entries<(...args: never[]) => Promise<unknown>>(calls)) {
+    const callWhenAllowed = (...args: never[]) => {
+      const result = canCall.then(() => call(...args));
+      if (name === 'tries') canCall = ready.then(() => Promise.allSettled([result]));
+      return result;
+    };
+    Object.assign(api, { [name]: callWhenAllowed });
+  }
   for (const name of [
     'load',
     'runUntil',
@@ -60,172 +71,179 @@ export function createApi(page: Page, ready: Promise<true>, opener: RunOpener): 
   return withArgumentChecks(api);
 }
 
+/** Queues a script's call like a user's gesture. If the call throws, that is reported to the script, and does not crash the page. */
+async function inTurn<T>(
+  { controller }: Page,
+  call: (turn: Controller) => Promise<T> | T,
+  options?: IntentOptions,
+): Promise<T> {
+  const attempt = async (turn: Controller) => {
+    const result = Promise.try(call, turn);
+    await Promise.allSettled([result]);
+    return { result };
+  };
+  return must(await controller.intend(attempt, { ...options, isScripted: true }), 'the result of a call')
+    .result;
+}
+
 /** The API calls that open a run and move its playhead. */
-function playingCalls(page: Page, order: ApiCallQueue, opener: RunOpener) {
+function playingCalls(page: Page, opener: RunOpener) {
   const { controller, store } = page;
   return {
-    idle: () =>
-      order.next(async (release) => {
-        release();
-        await controller.idle();
-        return true as const;
-      }),
-    load: (spec) =>
-      order.next(async (release) => {
+    async idle() {
+      await controller.idle();
+      return true as const;
+    },
+    async load(spec) {
+      const beginOpening = async (turn: Controller) => {
         const read = await readSpec(spec);
-        if (!read.ok) return read;
-        release();
-        const loadResult = await opener.openForScript(read.value);
-        const { scenario } = read.value;
-        return loadResult.ok
-          ? ok({ title: scenario.title, untilUs: interactiveEndTime(scenario) })
-          : loadResult;
-      }),
+        // Only the loading itself is a step of this call. A lesson or a trade-off then queues steps of its own.
+        return read.ok ? ok({ ...read.value, opening: opener.openForScript(read.value, turn) }) : read;
+      };
+      const begun = await inTurn(page, beginOpening, { overtakes: 'absolute' });
+      if (!begun.ok) return begun;
+      const { scenario, opening } = begun.value;
+      const loadResult = await opening;
+      return loadResult.ok
+        ? ok({ title: scenario.title, untilUs: interactiveEndTime(scenario) })
+        : loadResult;
+    },
     play: (rate) =>
-      order.next(() => {
+      inTurn(page, (turn) => {
         if (rate !== undefined || !isUserActingInLesson(store.getState())) exitLessonToFullView(store);
-        controller.play(rate);
+        turn.play(rate);
         return true as const;
       }),
-    pause: () =>
-      order.next(async (release) => {
-        release();
-        controller.pause();
-        await controller.idle();
-        return true as const;
-      }),
+    async pause() {
+      controller.pause();
+      await controller.idle();
+      return true as const;
+    },
     step: (what) =>
-      order.onArrival(async (release) => {
-        release();
-        await controller.step(what);
-        return momentOf(page);
-      }),
-    runUntil: (condition) =>
-      order.onArrival(async (release) => {
-        const parsedCondition = parseCondition(condition);
-        if (!parsedCondition.ok) return parsedCondition;
-        release();
-        const runResult = await controller.runUntil(parsedCondition.value);
-        return runResult.ok ? { ok: true, value: { ...momentOf(page), met: runResult.value } } : runResult;
-      }),
-    playUntil: (goal) =>
-      order.onArrival(async (release) => {
-        const read = readGoal(goal);
-        if (!read.ok) return read;
+      inTurn(
+        page,
+        async (turn) => {
+          await turn.step(what);
+          return momentOf(page);
+        },
+        { isSeek: true },
+      ),
+    async runUntil(condition) {
+      const parsedCondition = parseCondition(condition);
+      if (!parsedCondition.ok) return parsedCondition;
+      const run = async (turn: Controller) => {
+        const runResult = await turn.runUntil(parsedCondition.value);
+        return runResult.ok ? ok({ ...momentOf(page), met: runResult.value }) : runResult;
+      };
+      return inTurn(page, run, { isSeek: true });
+    },
+    async playUntil(goal) {
+      const read = readGoal(goal);
+      if (!read.ok) return read;
+      // Only the start of playback is a step of this call, so later calls and the user can act while the run plays.
+      const { playback } = await inTurn(page, async (turn) => {
         const { playUntil } = await import('./presenting.ts');
-        release();
         // Leave the lesson, unless the user is in its "Your turn" exercise, which can play inside the lesson. Playing to 'outcome' always
         // leaves it, since no outcome is measured in a lesson.
         if (read.value === 'outcome' || !isUserActingInLesson(store.getState())) exitLessonToFullView(store);
-        const playResult = await playUntil(page, read.value);
-        if (!playResult.ok) return playResult;
-        const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
-        return ok({ ...momentOf(page), met: playResult.value, ...(effects === null ? {} : { effects }) });
-      }),
-    seek: (at) =>
-      order.next(async (release) => {
-        const parsedTime = readTime(at);
-        if (!parsedTime.ok) return parsedTime;
-        release();
+        return { playback: playUntil(page, read.value, turn) };
+      });
+      const playResult = await playback;
+      if (!playResult.ok) return playResult;
+      const effects = read.value === 'outcome' ? (store.getState().experiment?.effects ?? null) : null;
+      return ok({ ...momentOf(page), met: playResult.value, ...(effects === null ? {} : { effects }) });
+    },
+    async seek(at) {
+      const parsedTime = readTime(at);
+      if (!parsedTime.ok) return parsedTime;
+      const seek = (turn: Controller) => {
         exitLessonToFullView(store);
-        await controller.seek(parsedTime.value);
-        const crash = crashOf(store.getState());
-        return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
-      }),
+        return turn.finishAt(parsedTime.value);
+      };
+      await inTurn(page, seek, { overtakes: 'absolute', isSeek: true });
+      const crash = crashOf(store.getState());
+      return crash === null ? { ok: true, value: momentOf(page) } : fail(crash.error);
+    },
   } satisfies Partial<RaftideApi>;
 }
 
 /** The API calls that add, edit and undo the run's commands. */
-function editingCalls(page: Page, order: ApiCallQueue) {
-  const { controller, store } = page;
+function editingCalls(page: Page) {
+  const { store } = page;
   return {
     do: (action) =>
-      order.onArrival(async () => {
+      inTurn(page, async (turn) => {
         const { parseAction, parseActionObject } = await import('../scenario/actions/parse-action.ts');
         const parsedAction = typeof action === 'string' ? parseAction(action) : parseActionObject(action);
-        return parsedAction.ok ? withMoment(page, await controller.act(parsedAction.value)) : parsedAction;
+        return parsedAction.ok ? withMoment(page, await turn.act(parsedAction.value)) : parsedAction;
       }),
-    undo: () =>
-      order.onArrival(async (release) => {
-        release();
-        return withMoment(page, await controller.undo());
-      }),
-    redo: () =>
-      order.onArrival(async (release) => {
-        release();
-        return withMoment(page, await controller.redo());
-      }),
-    commands: () => order.onArrival(() => timedTexts(store.getState().commands)),
+    undo: () => inTurn(page, async (turn) => withMoment(page, await turn.undo())),
+    redo: () => inTurn(page, async (turn) => withMoment(page, await turn.redo())),
+    commands: () => inTurn(page, () => timedTexts(store.getState().commands)),
     edit: (index, command) =>
-      order.onArrival(async () => {
+      inTurn(page, async (turn) => {
         const { commands } = store.getState();
         const listedCommand = listedOf(commands)[index];
         const commandIndex = listedCommand === undefined ? -1 : commands.indexOf(listedCommand);
-        if (command === null) return withMoment(page, await removeCommand(controller, commandIndex));
+        if (command === null) return withMoment(page, await removeCommand(turn, commandIndex));
         const at = readTime(command.at);
-        return at.ok
-          ? withMoment(page, await editCommand(controller, commandIndex, at.value, command.action))
-          : at;
+        return at.ok ? withMoment(page, await editCommand(turn, commandIndex, at.value, command.action)) : at;
       }),
-    tries: (wanted) =>
-      order.onArrival(async () => {
-        const [at, until] = [readTime(wanted?.at ?? 0), readTime(wanted?.until ?? 0)];
-        if (!at.ok) return at;
-        if (!until.ok) return until;
-        const { compareTries } = await import('./scripted-tries.ts');
-        return compareTries(
-          page,
-          wanted && { texts: wanted.tries ?? [], at: at.value, until: until.value || null },
-        );
-      }),
+    async tries(wanted) {
+      const [at, until] = [readTime(wanted?.at ?? 0), readTime(wanted?.until ?? 0)];
+      if (!at.ok) return at;
+      if (!until.ok) return until;
+      const scriptedTries = () => import('./scripted-tries.ts');
+      const request = wanted && { texts: wanted.tries ?? [], at: at.value, until: until.value || null };
+      const omitted = await inTurn(page, async (turn) =>
+        request ? (await scriptedTries()).showTries(turn, request) : ok([]),
+      );
+      if (!omitted.ok) return omitted;
+      return (await scriptedTries()).compareTries(page, request?.texts.length === 0, omitted.value);
+    },
   } satisfies Partial<RaftideApi>;
 }
 
 /** The API calls that read the page's state or change what it shows. */
-function lookingCalls(page: Page, order: ApiCallQueue) {
+function lookingCalls(page: Page) {
   const { controller, store, engine } = page;
-  /** Wraps a read that scripts poll. Such a read never delays a pause, and it answers even while `runUntil` is in progress. */
-  const peek = <T>(read: () => T) =>
-    order.next(async (release) => {
-      release();
-      if (store.getState().waiting === null) await controller.settled();
-      return read();
-    });
+  /** Wraps a read that scripts poll. It takes no turn, so it never keeps a pause from stopping a seek, and it answers during `runUntil`. */
+  const peek = <T>(read: () => T) => {
+    const onArrival = controller.settled().then(read);
+    return controller.recorded.then(() => (store.getState().waiting === null ? onArrival : read()));
+  };
   return {
     moment: () => peek(() => momentOf(page)),
     show: (wanted) =>
-      order.onArrival(async () => (await import('./presenting.ts')).applyShowOptions(page, wanted)),
-    sentence: () =>
-      order.next(async (release) => {
-        release();
-        return (await import('./presenting.ts')).shownNarration(page);
-      }),
-    stepClock: (ms) =>
-      order.next(async (release) => {
-        const { stepClock } = await import('./presenting.ts');
-        release();
-        await stepClock(page, ms);
-        return momentOf(page);
-      }),
+      inTurn(page, async (turn) => (await import('./presenting.ts')).applyShowOptions(turn, wanted)),
+    async sentence() {
+      await controller.recorded;
+      return (await import('./presenting.ts')).shownNarration(page);
+    },
+    async stepClock(ms) {
+      await controller.recorded;
+      await (await import('./presenting.ts')).stepClock(page, ms);
+      return momentOf(page);
+    },
     inspect: (ref) =>
-      order.onArrival(async () => {
+      inTurn(page, async () => {
         const inspection = await engine.inspect(ref);
         return inspection === null ? null : (await import('./in-english.ts')).inspectionInEnglish(inspection);
       }),
-    select: (ref) =>
-      order.onArrival(async (release) => {
-        release();
+    async select(ref) {
+      await inTurn(page, (turn) => {
         exitLessonToFullView(store);
-        controller.select(ref);
-        await controller.idle();
-        return true as const;
-      }),
+        turn.select(ref);
+      });
+      await controller.idle();
+      return true as const;
+    },
     report: () =>
-      order.onArrival(async () => {
-        await controller.idle();
+      inTurn(page, async (turn) => {
+        await turn.idle();
         return engine.report();
       }),
-    link: () => order.onArrival(() => page.link()),
+    link: () => inTurn(page, (turn) => page.link(turn)),
     async frame() {
       const frame = await peek(() => store.getState().frame);
       return frame === null ? null : (await import('./in-english.ts')).frameInEnglish(frame);
@@ -234,23 +252,23 @@ function lookingCalls(page: Page, order: ApiCallQueue) {
 }
 
 /** The API calls that select a time range of the chart and read its table. */
-function rangeCalls({ controller, store, engine }: Page, order: ApiCallQueue) {
-  const table = async () => {
-    await controller.idle();
+function rangeCalls(page: Page) {
+  const { store, engine } = page;
+  const table = async (turn: Controller) => {
+    await turn.idle();
     const { range } = store.getState();
     return range && fetchRangeTable(engine, range);
   };
   return {
-    range: () => order.onArrival(table),
+    range: () => inTurn(page, table),
     selectRange: (wanted) =>
-      order.onArrival(async () => {
+      inTurn(page, async (turn) => {
         const range = wanted === null ? ok(null) : readRange(wanted, store.getState().untilUs);
         if (!range.ok) return range;
-        selectRange(controller, range.value);
-        await zoomChartTo(controller, wanted?.zoom === true ? range.value : null);
-        if (range.value !== null && controller.run.moment < range.value.to)
-          await controller.seek(range.value.to);
-        return ok(await table());
+        selectRange(turn, range.value);
+        await zoomChartTo(turn, wanted?.zoom === true ? range.value : null);
+        if (range.value !== null && turn.run.moment < range.value.to) await turn.seek(range.value.to);
+        return ok(await table(turn));
       }),
   } satisfies Partial<RaftideApi>;
 }

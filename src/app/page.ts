@@ -38,7 +38,7 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
   const { store, startEngine, startSpareEngine, isEmbedded, site, baseUrl } = host;
   const crashed = (error: unknown) => opener.fail(error);
   const engine = startEngine(crashed);
-  const controller = new Controller({ engine, store, startSpareEngine, host: host.environment, crashed });
+  const controller = Controller.create({ engine, store, startSpareEngine, host: host.environment, crashed });
   const opener: RunOpener = new RunOpener({
     ...host,
     engine,
@@ -59,7 +59,8 @@ export function createPage(host: PageHost): { readonly page: Page; readonly open
     explainScreen: () => void opener.explainScreen(),
     openFragment: (fragment) => void opener.openAddress(fragment),
     openStep: (place, stop) => void opener.openStep(place, stop),
-    link: () => controller.recorded.then(() => linkToShown(engine, store.getState())).then(withBase),
+    link: (turn = controller) =>
+      turn.recorded.then(() => linkToShown(engine, store.getState())).then(withBase),
     // The encoder is loaded on demand, together with the story library.
     linkTo: async (wanted) =>
       withBase(await (await import('../scenario/link/address.ts')).writeAddress(wanted)),

@@ -26,10 +26,8 @@ import { displayChoicesForLink } from '../ui/state/viewpoint.ts';
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
 /** Implements `raftide.show`. The choices are a script's and not the visitor's, so none is saved. If any field is invalid, nothing changes. */
-export async function applyShowOptions(
-  { store, controller }: Pick<Page, 'store' | 'controller'>,
-  wanted: ShowOptions,
-): Promise<Result<true>> {
+export async function applyShowOptions(controller: Controller, wanted: ShowOptions): Promise<Result<true>> {
+  const { store } = controller;
   const { look, theme, view: pane, caption, rate } = wanted;
   const choicesByOption = { look: PAGE_MODES, theme: THEME_CHOICES, view: VIEW_IDS };
   for (const name of ['look', 'theme', 'view'] as const) {
@@ -94,13 +92,14 @@ async function showLook(controller: Controller, look: PageMode): Promise<void> {
 export async function playUntil(
   page: Page,
   goal: RunCondition | SimTime | 'outcome',
+  turn: Controller,
 ): Promise<Result<string>> {
   const { controller } = page;
   const { store, playback } = controller.run;
   if (typeof goal === 'object') {
     const watch = { condition: goal, met: null as string | null };
     playback.watch = watch;
-    await playWhile(page, () => true);
+    await playWhile(turn, () => true);
     if (playback.watch === watch) playback.watch = null;
     return watch.met === null ? whyNot(page) : ok(watch.met);
   }
@@ -110,7 +109,7 @@ export async function playUntil(
   const { episode } = store.getState();
   if (goal === 'outcome') store.setState({ heldEpisode: episode });
   let heldAt: SimTime | null = null;
-  await playWhile(page, (state) => {
+  await playWhile(turn, (state) => {
     const at = end(state);
     // Hold the playhead at the time that the comparison with and without the commands has reached. On a slow machine the playhead could
     // otherwise pass the comparison's end and have to jump back.
@@ -178,7 +177,7 @@ export async function stepClock({ controller }: Page, ms: number | null): Promis
 const nextFrame = () => new Promise(requestAnimationFrame);
 
 /** Plays the run while `goesOn` is true. Also ends when something else pauses the run or opens another. */
-async function playWhile({ controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
+async function playWhile(controller: Controller, goesOn: (state: UiState) => boolean): Promise<void> {
   const { store } = controller.run;
   const isOpen = () => !store.signal.aborted && store.getState().frame !== null;
   if (goesOn(store.getState())) controller.play();

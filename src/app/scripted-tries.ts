@@ -5,6 +5,8 @@ import { parseTryTexts } from '../scenario/actions/parse-try.ts';
 import { laterFixesOf } from '../scenario/document/later-fixes.ts';
 import { defaultTriesEnd, whyUnplayable } from '../scenario/document/tries.ts';
 import { comparisonOfTries } from '../scenario/link/compared-tries.ts';
+import type { Controller } from '../ui/state/controller.ts';
+import type { Commands } from '../ui/state/history.ts';
 import type { Page } from '../ui/state/page.ts';
 import { setTries } from '../ui/state/tries.ts';
 import { say } from '../ui/strings/index.ts';
@@ -18,13 +20,13 @@ interface Wanted {
   readonly until: SimTime | null;
 }
 
-/** Implements `window.raftide.tries`: compares remedies in the What if? tab, and returns their ranking. */
-export async function compareTries(page: Page, wanted?: Wanted | null): Promise<Result<TriesComparison>> {
-  const before = page.store.getState().history?.present;
-  const omitted = wanted && before ? laterFixesOf(before, wanted.at) : [];
-  const shown = wanted ? await show(page, wanted) : ok(true);
-  if (!shown.ok) return shown;
-  if (wanted?.texts.length === 0) await addRemedies(page, 'likely');
+/** Ranks the remedies in the What if? tab for `window.raftide.tries`, after a search for some if `searches` is set. */
+export async function compareTries(
+  page: Page,
+  searches: boolean,
+  omitted: Commands,
+): Promise<Result<TriesComparison>> {
+  if (searches) await addRemedies(page, 'likely');
   const open = openTriesOn(page);
   if (open === null) return fail('the page has no mitigations; expected { at, tries }');
   const { request, incident, tries, all } = open;
@@ -44,9 +46,14 @@ export async function compareTries(page: Page, wanted?: Wanted | null): Promise<
   );
 }
 
-async function show({ store, controller }: Page, { texts, at, until }: Wanted): Promise<Result<true>> {
-  const scenario = store.getState().history?.present.document;
-  if (scenario === undefined) return fail(say.errors.notReady);
+/** Puts a script's remedies into the What if? tab. Returns the scenario's own later fixes, which the comparison leaves out. */
+export async function showTries(
+  controller: Controller,
+  { texts, at, until }: Wanted,
+): Promise<Result<Commands>> {
+  const before = controller.store.getState().history?.present;
+  if (before === undefined) return fail(say.errors.notReady);
+  const scenario = before.document;
   const parsed = parseTryTexts(texts, at);
   if (!parsed.ok) return parsed;
   const kept = parsed.value;
@@ -59,5 +66,5 @@ async function show({ store, controller }: Page, { texts, at, until }: Wanted): 
   });
   if (problem !== null) return fail(problem);
   const result = await setTries(controller, { at, kept, ...(until !== null && { until }) });
-  return result.ok ? result : fail(refusalInEnglish(result.error));
+  return result.ok ? ok(laterFixesOf(before, at)) : fail(refusalInEnglish(result.error));
 }

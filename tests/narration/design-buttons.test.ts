@@ -9,7 +9,7 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { physicalMs } from '../../src/model/ts.ts';
 import { PUBLISHED_DESIGN_IDS, PUBLISHED_DESIGNS } from '../../src/scenario/library/designs.ts';
-import { actionButtonVerbsByPlace, runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
+import { actionButtonVerbsByPlace } from '../../src/ui/actions/action-button-verbs.ts';
 import {
   comparisonSideName,
   designComparisonColumns,
@@ -45,7 +45,7 @@ async function wait(tab: TestTab, ms: number): Promise<void> {
 async function press(tab: TestTab, id: ActionButtonVerbId): Promise<void> {
   const before = tab.state.commands;
   tab.store.setState({ toasts: [] });
-  await runActionButtonVerb(tab.controller, id);
+  await tab.click(id);
   tab.controller.pause();
   await tab.controller.idle();
   expect(JSON.stringify(tab.state.toasts), id).not.toMatch(/"problem"|not possible|is unavailable:/);

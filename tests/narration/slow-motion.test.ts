@@ -1,14 +1,13 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
-import { runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
 import { playbackSpeedRangesOf } from '../../src/ui/state/story-pace.ts';
 import type { UiState } from '../../src/ui/state/store.ts';
 import { openTab } from '../page/tab.ts';
 
 test('a click’s steps play in slow motion, unless the visitor wants more speed or less motion', async () => {
-  const { store, controller } = await openTab('#/a-store-dies?t=1s');
-  await runActionButtonVerb(controller, 'split');
+  const { store, controller, click } = await openTab('#/a-store-dies?t=1s');
+  await click('split');
   await controller.idle();
   const state = store.getState();
   const isSlowed = (changed: Partial<UiState>) =>

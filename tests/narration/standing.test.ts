@@ -1,7 +1,7 @@
 // @module-tag long
 
 import { describe, expect, test } from 'vitest';
-import { runActionButtonVerb, actionButtonVerbsByPlace } from '../../src/ui/actions/action-button-verbs.ts';
+import { actionButtonVerbsByPlace } from '../../src/ui/actions/action-button-verbs.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrate } from '../../src/ui/narration/narrate.ts';
 import { FRAME_MS, openTab } from '../page/tab.ts';
@@ -16,9 +16,9 @@ const withoutFigures = (words: string) => words.replaceAll(NUMBER, '#');
 
 /** The sentences after a verb, until its result has stood. One whose figures change still stands. */
 async function sentencesAfter(story: string, seconds: number, place: number) {
-  const { store, controller, frame } = await openTab(`#/${story}?t=${seconds}s`);
+  const { store, controller, frame, click } = await openTab(`#/${story}?t=${seconds}s`);
   const verb = must(actionButtonVerbsByPlace(store.getState(), undefined).shown[place], 'a verb');
-  await runActionButtonVerb(controller, verb.id);
+  await click(verb.id);
   await controller.idle();
   expect(store.getState().episode?.isMine, `${verb.id} is possible`).toBe(true);
   const reported: { words: string; ms: number }[] = [];

@@ -20,11 +20,7 @@ import { targetBarWords } from '../../src/ui/stage/target-bar-words.ts';
 import { tell } from '../../src/ui/strings/index.ts';
 import { commitHistoriesPictureAt } from '../../src/ui/subjects/histories.ts';
 import { openTab } from '../page/tab.ts';
-import {
-  actionButtonVerbsByPlace,
-  isRegionChanging,
-  runActionButtonVerb,
-} from '../../src/ui/actions/action-button-verbs.ts';
+import { actionButtonVerbsByPlace, isRegionChanging } from '../../src/ui/actions/action-button-verbs.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 
 /** The page's summaries must cover everything that they stand for. */
@@ -179,14 +175,14 @@ test('a rule counts as switched off also if only its story had it on', () => {
 test('Move leader acts on the Region of its label, right after Split and Merge', async () => {
   const tab = await openTab('#/a-store-dies?t=2s');
   for (const id of ['split', 'merge'] as const) {
-    await runActionButtonVerb(tab.controller, id);
+    await tab.click(id);
     tab.controller.pause();
     await tab.controller.idle();
   }
   const { state } = tab;
   const label = actionButtonVerbsByPlace(state, undefined, isRegionChanging(state.episode, state.cursor))
     .shown[2];
-  await runActionButtonVerb(tab.controller, 'move');
+  await tab.click('move');
   const moved = tab.state.commands.find((each) => each.do === 'transferLeader');
   expect(label).toMatchObject({ action: { do: 'transferLeader', region: must(moved, 'a transfer').region } });
 });

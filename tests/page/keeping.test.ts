@@ -32,7 +32,7 @@ const addCaption = (tab: TestTab, caption: string, on: CaptionSpec['on'] = { at:
 
 async function clickAt(tab: TestTab, at: number, action: Parameters<typeof applyClickedAction>[1]) {
   await tab.controller.seek(at);
-  await applyClickedAction(tab.controller, action, true);
+  await applyClickedAction(tab.controller, action, { sendsTestWrite: true });
   tab.controller.pause();
 }
 

@@ -89,7 +89,7 @@ test.each([
   ['#/one-write?edit', { screen: { kind: 'run' }, playing: false }],
 ])('a script that loads %s gets %j', async (link, expected) => {
   const tab = await openTab('#/hlc-split');
-  await tab.opener.openForScript(valueOf(await runToOpenFromUrl(link)));
+  await tab.opener.openForScript(valueOf(await runToOpenFromUrl(link)), tab.controller);
   expect([tab.state, tab.browser.earlier]).toMatchObject([expected, []]);
   expect(tab.address.href).toContain(link.split('?')[0]);
 });

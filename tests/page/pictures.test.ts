@@ -137,7 +137,7 @@ test('the clocks of a caption still have a write that the newest trace records h
   ];
   await editStoryText(tab, (texts) => ok({ ...texts, beats }));
   await tab.controller.seek(60_000_000);
-  await applyShowOptions(tab, { picture: 'clocks' });
+  await applyShowOptions(tab.controller, { picture: 'clocks' });
   await tab.controller.idle();
   expect(
     tab.state.subjectRecords.some(({ event }) => event.kind === 'client.acked' && event.key === 'a'),
@@ -154,12 +154,12 @@ test('a script can choose each picture that a run has, and is told of the others
       ...(show === 'rule' && { rule: 'R-RMT-SPLIT' }),
     };
     const error = `picture: this run has no "${show}"; it has ${available.join(', ')}`;
-    const result = await applyShowOptions(tab, { picture });
+    const result = await applyShowOptions(tab.controller, { picture });
     expect(result.ok ? pictureOnScreen(tab.state) : result.error).toEqual(
       available.includes(show) ? picture : error,
     );
   }
-  await applyShowOptions(tab, { picture: null });
+  await applyShowOptions(tab.controller, { picture: null });
   expect(pictureOnScreen(tab.state)).toBeNull();
 });
 

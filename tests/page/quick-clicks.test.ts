@@ -1,16 +1,18 @@
 import { expect, test, vi } from 'vitest';
+import { createApi } from '../../src/app/api.ts';
 import { must } from '../../src/base/assert.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { isPressed } from '../../src/scenario/library/lessons/switches.ts';
 import type { PublishedDesignId } from '../../src/scenario/library/designs.ts';
 import { stepHref } from '../../src/scenario/library/paths.ts';
-import { runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
-import { GestureQueue } from '../../src/ui/state/gesture-queue.ts';
+import { allActionButtonVerbs } from '../../src/ui/actions/action-button-verbs.ts';
+import { clickActionButton } from '../../src/ui/actions/click-action-button.ts';
 import { canPressLessonSwitch, pressLessonSwitch } from '../../src/ui/state/lesson-exercise.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView, isRunUnchanged, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
+import { skipToTime } from '../../src/ui/state/run-to-time.ts';
 import { yourTurnOf } from '../stories/your-turn.ts';
-import { openTab } from './tab.ts';
+import { openTab, type TestTab } from './tab.ts';
 
 /** What happens to a click that is still waiting for the engine when the user clicks something else. */
 
@@ -132,15 +134,100 @@ test('of two switches that replay the run, the later wins, and Start again takes
 test('a click that is waiting does not act on the scenario that is opened next', async () => {
   const script = (await openTab('#/first-light')).state.commands;
   const tab = await openTab('#/healthy-cluster?t=1s');
-  const clicks = new GestureQueue(tab.controller);
-  const split = () => clicks.add(() => runActionButtonVerb(tab.controller, 'split'));
-  // The first gesture lasts until the other scenario is open, as an interrupted seek does.
-  void clicks.add(async () => {
-    tab.browser.history.pushState(null, '', '#/first-light?t=1s');
-    await tab.opener.openAddress();
-  });
-  await split();
-  expect(tab.state.commands).toEqual(script);
-  await split();
+  const clicks = [tab.click('split'), tab.click('merge')];
+  tab.browser.history.pushState(null, '', '#/first-light?t=1s');
+  await Promise.all([...clicks, tab.opener.openAddress()]);
+  expect(tab.state).toMatchObject({ commands: script, playing: false });
+  await tab.click('split');
   expect(tab.state.commands.at(-1)).toMatchObject({ do: 'splitRegion' });
+});
+
+/** Returns the user's actions, without the commands that the page adds to them. */
+const actionsIn = ({ state }: TestTab) =>
+  state.commands.filter((command) => command.do !== 'continueRun' && command.do !== 'put');
+const kindsIn = (tab: TestTab) => actionsIn(tab).map((command) => command.do);
+
+test('Undo takes back the second of two clicks, although that one is still waiting for the first', async () => {
+  const tab = await openTab('#/healthy-cluster?t=3s');
+  await tab.click('split');
+  await Promise.all([tab.click('merge'), tab.undo()]);
+  expect(kindsIn(tab)).toEqual(['splitRegion']);
+  await tab.redo();
+  expect(kindsIn(tab)).toEqual(['splitRegion', 'mergeRegion']);
+});
+
+test('a click that is waiting happens at its own time, before a later seek', async () => {
+  const tab = await openTab('#/healthy-cluster?t=3s');
+  await Promise.all([tab.click('split'), tab.click('merge'), tab.controller.seek(0)]);
+  expect(kindsIn(tab)).toEqual(['splitRegion', 'mergeRegion']);
+  expect(actionsIn(tab)[1]?.at).toBeGreaterThan(3 * US_PER_S);
+  expect(tab.state).toMatchObject({ cursor: 0, toasts: [] });
+});
+
+test('Pause takes effect at once after quick clicks, and holds while they are carried out', async () => {
+  const tab = await openTab('#/healthy-cluster?t=3s');
+  const clicks = (['split', 'merge', 'move', 'kill'] as const).map(tab.click);
+  expect(tab.state.playing).toBe(true);
+  tab.controller.toggle();
+  const playing = new Set([tab.state.playing]);
+  tab.store.subscribe((state) => playing.add(state.playing));
+  await Promise.all(clicks);
+  expect(playing).toEqual(new Set([false]));
+  expect(kindsIn(tab)).toEqual(['splitRegion', 'mergeRegion', 'transferLeader', 'kill']);
+});
+
+test('selecting another Region does not redirect a click that is waiting', async () => {
+  const tab = await openTab('#/healthy-cluster?t=3s');
+  tab.controller.select('region:2');
+  const clicks = [tab.click('split'), tab.click('move')];
+  tab.controller.select('region:1');
+  await Promise.all(clicks);
+  expect(actionsIn(tab)).toMatchObject([{ region: 2 }, { do: 'transferLeader', region: 2 }]);
+});
+
+test('a click kills the capture that the button named, although the button would now choose another', async () => {
+  const tab = await openTab('#/capture-joins?t=0');
+  const killButton = () =>
+    must(
+      allActionButtonVerbs(tab.state).find(({ id }) => id === 'kill'),
+      'Kill capture',
+    );
+  await tab.controller.seek(3 * US_PER_S);
+  const seen = killButton();
+  for (let i = 0; i < 40 && killButton().about[0] === seen.about[0]; i++)
+    await tab.controller.seekBy(US_PER_S / 4);
+  expect(killButton().action).not.toEqual(seen.action);
+  await clickActionButton(tab.controller, seen);
+  expect(actionsIn(tab).at(-1)).toMatchObject(must(seen.action, 'an action'));
+});
+
+const SKIP_END = 25 * US_PER_S;
+
+test('undoing a skip returns to where the skip began, also for the recipient of its link', async () => {
+  const sender = await openTab('#/healthy-cluster?t=1s');
+  await skipToTime(sender.controller, SKIP_END);
+  for (const tab of [await openTab(await sender.link()), sender]) {
+    expect(tab.state.cursor).toBe(SKIP_END);
+    await tab.undo();
+    expect([tab.state.cursor, actionsIn(tab)]).toEqual([US_PER_S, []]);
+  }
+});
+
+test('a script’s calls keep their order without being awaited, even across a load', async () => {
+  const tab = await openTab('#/healthy-cluster?t=1s');
+  const api = createApi(tab, Promise.resolve(true), tab.opener);
+  const [, , before, , waited, , after] = await Promise.all([
+    api.seek('2s'),
+    api.do('kill process=store-1'),
+    api.commands(),
+    api.load('#/healthy-cluster?t=0.5s'),
+    api.runUntil('log committed'),
+    api.do('kill process=store-2'),
+    api.commands(),
+  ]);
+  expect(before).toEqual([{ at: 2, action: 'kill process=store-1' }]);
+  expect(waited.ok).toBe(true);
+  expect(after).toMatchObject([
+    { at: waited.ok && waited.value.at / US_PER_S, action: 'kill process=store-2' },
+  ]);
 });

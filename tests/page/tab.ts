@@ -6,11 +6,15 @@ import { fail, type Result } from '../../src/base/result.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { TimeAxisMark } from '../../src/model/series.ts';
 import { writeAddress } from '../../src/scenario/link/address.ts';
+import { allActionButtonVerbs } from '../../src/ui/actions/action-button-verbs.ts';
+import { clickActionButton } from '../../src/ui/actions/click-action-button.ts';
+import type { ActionButtonVerbId } from '../../src/ui/narration/verbs.ts';
 import { scenarioFileOf } from '../../src/ui/base/scenario-file.ts';
 import { BuilderSession } from '../../src/ui/builder/session.ts';
 import { addressAsLesson } from '../../src/ui/share/lesson-address.ts';
 import { planDemo } from '../../src/ui/share/demo-plan.ts';
 import { writeDemoScript } from '../../src/ui/share/demo-script.ts';
+import type { Controller } from '../../src/ui/state/controller.ts';
 import { pictureOnScreen } from '../../src/ui/state/picture-on-screen.ts';
 import { shownOf } from '../../src/ui/state/shown.ts';
 import { crashOf, createUiStore, type UiState } from '../../src/ui/state/store.ts';
@@ -148,6 +152,12 @@ function standInForPanes(page: ConstructorParameters<typeof BuilderSession>[0]) 
   return () => builder?.session ?? null;
 }
 
+/** Clicks an action button as it reads now. */
+function clickButton(controller: Controller, id: ActionButtonVerbId): Promise<void> {
+  const button = allActionButtonVerbs(controller.store.getState()).find((verb) => verb.id === id);
+  return clickActionButton(controller, must(button, `the button ${id}`));
+}
+
 /** Fails the test on any crash of the page that the test did not inject itself. */
 function expectNoCrash(state: UiState): void {
   const crash = crashOf(state);
@@ -221,6 +231,7 @@ export async function openTab(
     browser,
     settled,
     builder: () => must(builder(), 'the builder'),
+    click: (id: ActionButtonVerbId) => clickButton(controller, id),
     undo: () => controller.undo(),
     redo: () => controller.redo(),
     /** Returns the address once the page has stopped writing it. */

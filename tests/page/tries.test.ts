@@ -1,7 +1,7 @@
 // @module-tag long
 
 import { expect, test } from 'vitest';
-import { compareTries } from '../../src/app/scripted-tries.ts';
+import { compareTries, showTries } from '../../src/app/scripted-tries.ts';
 import { must } from '../../src/base/assert.ts';
 import type { Action } from '../../src/model/command.ts';
 import { TRIES_MAX } from '../../src/model/tries.ts';
@@ -191,7 +191,7 @@ test('the counts of a search stay with its mitigations, for as long as the incid
   valueOf(await setTries(tab.controller, { at: 2 * AT, until: 3 * AT, kept: [] }));
   await askWhatWouldHelp(page);
   const counts = must(TriesRunner.of(page).store.getState().report?.search, 'the counts');
-  expect(valueOf(await compareTries(page)).search).toEqual(counts);
+  expect(valueOf(await compareTries(page, false, [])).search).toEqual(counts);
   valueOf(await openTry(tab.controller, must(openOf(tab).all[0], 'a mitigation').commands));
   expect(openOf(tab).request.searched).toEqual(counts);
   await giveRole(tab, 'kill', 'routine');
@@ -219,7 +219,9 @@ test('a script’s tries have links that open their own runs', async () => {
   const tab = await openTab('#/one-write?t=0.1s');
   const page = { ...tab, link: tab.linkOrError };
   const wanted = { texts: ['kill process=store-1'], at: AT, until: 2 * AT };
-  const { tries } = valueOf(await compareTries(page, wanted));
+  const { tries } = valueOf(
+    await compareTries(page, false, valueOf(await showTries(tab.controller, wanted))),
+  );
   expect(tries).toHaveLength(2);
   for (const { link, fingerprint, commands } of tries) {
     const opened = await openTab(must(link, 'a link'));
@@ -227,7 +229,7 @@ test('a script’s tries have links that open their own runs', async () => {
     expect(opened.state.frame?.fingerprint).toBe(fingerprint);
     expect(triesIn(opened)).toMatchObject({ all: ['kill'], open: commands.length - 1 });
   }
-  expect(await compareTries(page, { ...wanted, until: AT })).toMatchObject({
+  expect(await showTries(tab.controller, { ...wanted, until: AT })).toMatchObject({
     error: expect.stringMatching(/^until: expected/) as unknown,
   });
 });

@@ -133,7 +133,11 @@ const ON_RUN: Readonly<Record<string, Act>> = {
     editing(({ controller, state }, rng) => {
       const regions = state.frame?.regions.filter(({ cluster }) => cluster === 'upstream') ?? [];
       const region = regions.length === 0 ? 1 : pick(regions, rng).id;
-      return applyClickedAction(controller, { do: 'splitRegion', region }, storyNeedsTestWrite(state));
+      return applyClickedAction(
+        controller,
+        { do: 'splitRegion', region },
+        { sendsTestWrite: storyNeedsTestWrite(state) },
+      );
     }),
   ),
   speed: outside(looking(({ controller }) => controller.faster())),

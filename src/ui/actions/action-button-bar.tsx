@@ -5,11 +5,10 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
-import { GestureQueue } from '../state/gesture-queue.ts';
-import { runActionButtonVerb } from './action-button-verbs.ts';
+import { clickActionButton } from './click-action-button.ts';
 import { ACTION_BUTTON_ICONS } from './action-button-icons.tsx';
 import { isButtonDisabled, actionButtonLabel, DEFAULT_ACTION_VERB_IDS } from '../narration/verbs.ts';
-import type { ActionButtonVerb, ActionButtonVerbId } from '../narration/verbs.ts';
+import type { ActionButtonVerb } from '../narration/verbs.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
@@ -28,14 +27,12 @@ export function ActionButtonBar({
   verbs: readonly ActionButtonVerb[];
   more: readonly ActionButtonVerb[];
   chosen: RegionRow | undefined;
-  onPreview: (verb: ActionButtonVerbId | null) => void;
+  onPreview: (verb: ActionButtonVerb | null) => void;
 }) {
   const { controller, store } = usePage();
-  // Clicks are queued, so that each sees the effect of the previous one.
-  const [clicks] = useState(() => new GestureQueue(controller));
-  const runVerb = ({ id }: ActionButtonVerb) => {
+  const runVerb = (verb: ActionButtonVerb) => {
     onPreview(null);
-    void clicks.add(() => runActionButtonVerb(controller, id));
+    void clickActionButton(controller, verb);
   };
   const { selection } = store.getState();
   const leader =
@@ -62,9 +59,9 @@ export function ActionButtonBar({
           aria-disabled={isButtonDisabled(verb)}
           title={verb.action === null ? verb.why : undefined}
           onClick={() => runVerb(verb)}
-          onPointerEnter={({ pointerType }) => onPreview(pointerType === 'mouse' ? verb.id : null)}
+          onPointerEnter={({ pointerType }) => onPreview(pointerType === 'mouse' ? verb : null)}
           onPointerLeave={() => onPreview(null)}
-          onFocus={({ target: button }) => onPreview(button.matches(':focus-visible') ? verb.id : null)}
+          onFocus={({ target: button }) => onPreview(button.matches(':focus-visible') ? verb : null)}
           onBlur={() => onPreview(null)}
         >
           <svg viewBox="0 0 24 18" aria-hidden="true">

@@ -16,7 +16,8 @@ import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
-import { clientActionVerbs, runActionButtonVerb } from './action-button-verbs.ts';
+import { clientActionVerbs } from './action-button-verbs.ts';
+import { clickActionButton } from './click-action-button.ts';
 import { ActionMenuItems, ActionMenuItem, useActionMenuRows } from './action-menu-items.tsx';
 import { groupMenuActionsByTarget, menuStrings } from './group-menu-actions.ts';
 import './offer-groups.css';
@@ -67,7 +68,7 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
           data-action={JSON.stringify(verb.action)}
           title={verb.action === null ? verb.why : undefined}
           disabled={isButtonDisabled(verb)}
-          onSelect={() => void runActionButtonVerb(controller, verb.id)}
+          onSelect={() => void clickActionButton(controller, verb)}
         >
           {actionButtonLabel(verb)}
           <small className="text-2xs text-ink-3">{verb.action === null ? verb.why : verb.target}</small>

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Action } from '../../model/command.ts';
 import { localizedStorySearch } from '../base/story-search.ts';
+import type { Controller } from '../state/controller.ts';
 import { usePage } from '../state/context.ts';
 import { isRunReady } from '../state/store.ts';
 import { say, tell } from '../strings/index.ts';
@@ -24,7 +25,7 @@ interface Props {
   readonly choices: readonly CommandPaletteRow[];
   readonly placeholder: string;
   /** Takes an action that was typed as text, and whether Shift was held with Enter; null where no action can be taken. */
-  readonly onTyped: ((action: Action, hasShift: boolean) => void) | null;
+  readonly onTyped: ((turn: Controller, action: Action, hasShift: boolean) => void) | null;
   readonly onClose: () => void;
 }
 
@@ -98,7 +99,7 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
           <TypedRow
             text={actionText}
             checksAtOnce={phrased !== null}
-            onTyped={onTyped && ((action) => onTyped(action, hasShift.current))}
+            onTyped={onTyped && ((turn, action) => onTyped(turn, action, hasShift.current))}
           />
         ) : (
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
@@ -160,7 +161,7 @@ function TypedRow({
   text: string;
   /** True to ask the engine before Enter is pressed, so that a search for something that does not exist says what does. */
   checksAtOnce: boolean;
-  onTyped: ((action: Action) => void) | null;
+  onTyped: ((turn: Controller, action: Action) => void) | null;
 }) {
   const page = usePage();
   const [refused, setRefused] = useState<{ text: string; why: string } | null>(null);
@@ -177,18 +178,18 @@ function TypedRow({
   const run = async () => {
     if (!action.ok || onTyped === null || isAsking.current) return;
     isAsking.current = true;
-    // The action will be applied where the pending seeks end, so wait for them before asking whether the engine would refuse it.
-    await page.controller.settled();
-    const [refusal] = await fetchActionRefusals(page, [action.value]);
+    await page.controller.intend(async (turn) => {
+      const [refusal] = await fetchActionRefusals(page, [action.value]);
+      if (refusal) setRefused({ text, why: tell(refusal) });
+      else onTyped(turn, action.value);
+    });
     isAsking.current = false;
-    if (refusal) setRefused({ text, why: tell(refusal) });
-    else onTyped(action.value);
   };
   const refusal = refused?.text === text ? refused.why : null;
   const mistake = action.ok ? null : action.error;
   const problem = onTyped === null ? say.palette.noRun : (mistake ?? refusal);
   return (
-    <Command.Item value={TYPED} className="menu-item" onSelect={() => void run().catch(page.crashed)}>
+    <Command.Item value={TYPED} className="menu-item" onSelect={() => void run()}>
       {problem === null ? (
         say.palette.run(text)
       ) : (

@@ -15,13 +15,15 @@ import { resizeDock } from '../state/dock-height.ts';
 import { selectMessage } from '../state/messages.ts';
 import { huntFailuresInOpenScenario, openBuilder, openFailureHunt } from '../state/navigate.ts';
 import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/open-waterfall.ts';
+import type { Controller } from '../state/controller.ts';
 import type { Page } from '../state/page.ts';
 import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { canActOnScreen, isDocumentShown } from '../state/shown.ts';
 import { isInDetailMode, showTool, toggleDock } from '../state/tools.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
-import { allActionButtonVerbs, runActionButtonVerb } from './action-button-verbs.ts';
+import { allActionButtonVerbs } from './action-button-verbs.ts';
+import { clickActionButton } from './click-action-button.ts';
 import { paletteRowForAction, paletteRowsForActionKinds } from './palette-rows.ts';
 import type { CommandPaletteRow } from './palette-rows.ts';
 import { PaletteSearchDialog } from './palette-search-dialog.tsx';
@@ -34,13 +36,12 @@ export function CommandPalette() {
   const close = () => page.store.setState({ paletteOpen: false });
   const [choices] = useState(() => makeEntries(page, close));
   const hasRun = useUi(canActOnScreen);
-  const run = (action: Action, staysPaused: boolean) => {
-    const { controller, store } = page;
+  const run = (turn: Controller, action: Action, staysPaused: boolean) => {
     close();
-    const applying = applyActionKeepingScript(controller, action);
+    const apply = (target: Controller) => applyActionKeepingScript(target, action);
     // A typed action resumes playback unless the bottom panel is open. With Shift the run stays paused, so that several actions can have
     // the same time.
-    void (staysPaused || isInDetailMode(store.getState()) ? applying : controller.playAfter(applying));
+    void (staysPaused || isInDetailMode(page.store.getState()) ? apply(turn) : turn.playAfter(apply));
   };
   return (
     <PaletteSearchDialog
@@ -139,7 +140,7 @@ function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteR
         'verbs',
         actionButtonLabel(verb),
         verb.action === null ? '' : formatAction(verb.action),
-        () => void runActionButtonVerb(controller, verb.id),
+        () => void clickActionButton(controller, verb),
       ),
       impossible: verb.action === null && isButtonDisabled(verb) ? verb.why : '',
     })),

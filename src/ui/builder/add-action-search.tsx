@@ -45,7 +45,7 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
         ...paletteRowsForActionKinds(applyOffer, (action) => setQuestion({ action })),
       ]}
       placeholder={formStrings().search}
-      onTyped={(action) => setQuestion({ action })}
+      onTyped={(_turn, action) => setQuestion({ action })}
       onClose={onClose}
     />
   );

@@ -50,7 +50,7 @@ test('such an action does not undo an edit that has not run yet', async () => {
 
 test('a chip that is dropped while the run is computed does not wait for it, and the run goes on after the menu', async () => {
   const { session, controller, actions } = await building();
-  const seek = vi.spyOn(controller, 'seek');
+  const seek = vi.spyOn(controller, 'preview');
   await session.visit(9 * US_PER_S);
   expect(seek.mock.calls).toEqual([[2 * US_PER_S]]);
   expect(session.store.getState().drawn).toBeNull();

@@ -181,14 +181,14 @@ export class BuilderSession {
     this.running = null;
     const { commands } = must(store.getState().history, 'an open run').present.document;
     const lastAt = commands.findLast((command) => command.at <= at)?.at ?? 0;
-    await controller.seek(isPutOff ? Math.min(at, lastAt + AFTERMATH_US) : at);
+    await controller.preview(isPutOff ? Math.min(at, lastAt + AFTERMATH_US) : at);
   }
 
   /** Ends a {@link visit}: the run returns to the preview's end, unless an edit has begun another preview. */
   endVisit(moment: SimTime): void {
     if (this.running !== null) return;
     if (this.store.getState().isRunning) this.run();
-    else void this.page.controller.seek(moment);
+    else void this.page.controller.preview(moment);
   }
 
   /** Resolves when the engine has finished running the document that the builder shows. */
@@ -235,7 +235,7 @@ export class BuilderSession {
     const { history, screen } = store.getState();
     const scenario = must(history, 'an open run').present.document;
     const moment = builderMomentOf(screen, scenario);
-    await controller.seek(moment);
+    await controller.preview(moment);
     const { frame, cursor } = store.getState();
     if (frame === null || !isWanted() || crashOf(store.getState()) !== null) return null;
     // A pause, as when a dialog opens, interrupts any seek. Only `stopHere` ends the preview, so it continues.

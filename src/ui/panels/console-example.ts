@@ -13,27 +13,26 @@ import { say } from '../strings/index.ts';
  * action button does. A refusal ends the example, and so does any user action on the run.
  */
 export async function runConsoleExample(controller: Controller): Promise<void> {
+  const { playing } = controller.store.getState();
+  await controller.intend((turn) => sendExample(turn, playing), { isSeek: true, playing: false });
+}
+
+async function sendExample(controller: Controller, playsAfterward: boolean): Promise<void> {
   const { store } = controller.run;
-  const { frame, playing } = store.getState();
+  const { frame } = store.getState();
   const wayBack = frame === null ? null : rewindTargetOf(frame);
-  controller.pause();
   if (wayBack !== null) {
     await controller.seek(wayBack.to);
-    if (store.signal.aborted) return;
+    if (controller.isInterrupted) return;
     controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
   }
   const lines = linesOf(store.getState());
   if (typeof lines === 'string') return controller.toast('info', lines);
   for (const line of lines) {
-    if (
-      store.signal.aborted ||
-      !(await applyActionKeepingScript(controller, line)).ok ||
-      store.signal.aborted
-    )
-      return;
+    if (controller.isInterrupted || !(await applyActionKeepingScript(controller, line)).ok) return;
     if (!(await controller.runUntil({ on: 'log', words: `${typedActionText(line)} →` })).ok) return;
   }
-  if (playing) controller.play();
+  if (playsAfterward) controller.play();
 }
 
 /**

@@ -35,11 +35,8 @@ export function RecoveryMethodDetails({
     flashback: `FLASHBACK CLUSTER TO TSO ${forecast.secondaryTs}`,
     redo: `cdc redo apply --storage s3://redo/${redoChangefeedId ?? ''} --sink-uri tidb://`,
   }[way];
-  const playRecovery = async ({ commands }: DrillResult): Promise<void> => {
-    const rewriteResult = setCommands(controller, commands);
-    void controller.seek(forecast.at - RUN_UP_US);
-    await controller.playAfter(rewriteResult);
-  };
+  const playRecovery = ({ commands }: DrillResult) =>
+    controller.playAfter((turn) => setCommands(turn, commands, forecast.at - RUN_UP_US));
   return (
     <div className="mt-3 space-y-2 border-t border-line pt-3" data-details={way}>
       <p>

@@ -28,13 +28,15 @@ export function EditCommand() {
     close();
     void act();
   };
-  const save = async (action: Action, at: SimTime) => {
-    // Do not check a command that moves to a later time: the unedited command would have run by then, and could cause a false refusal.
-    const refusal = at > formerAt ? null : await newRefusal(page, action, former, at);
-    if (refusal !== null) return refusal;
-    const editResult = await editCommand(controller, editing, at, formatAction(action));
-    return editResult.ok ? null : editResult.error;
-  };
+  const save = (action: Action, at: SimTime) =>
+    controller.intend(async (turn) => {
+      // Do not check a command that moves to a later time: the unedited command would have run by then, and could cause a false refusal.
+      const refusal =
+        at > formerAt ? null : await newRefusal({ ...page, controller: turn }, action, former, at);
+      if (refusal !== null) return refusal;
+      const editResult = await editCommand(turn, editing, at, formatAction(action));
+      return editResult.ok ? null : editResult.error;
+    });
   const activeFault = frame.faults.find(
     ({ id, since }) => former.do === 'fault' && id === former.id && since === formerAt,
   );

@@ -1,5 +1,4 @@
 import { isFullScreen } from '../base/full-screen.ts';
-import { GestureQueue } from '../state/gesture-queue.ts';
 import { showBrokenRule } from '../state/navigate.ts';
 import { goToCaption, playToCaption } from '../state/next-caption.ts';
 import type { Page } from '../state/page.ts';
@@ -21,18 +20,14 @@ export function installPresenterKeys({ store, controller }: Page): () => void {
   const unblank = () => blankOverlay.remove();
   blankOverlay.addEventListener('click', unblank);
 
-  // Finding the next caption takes several seeks, so key presses are queued.
-  const presses = new GestureQueue(controller);
-  let isPlayingOn = false;
+  let playingOn: Promise<void> | null = null;
   const turnPage = async (by: 1 | -1) => {
     // If the key is pressed during playback, jump to the next caption at once, as a slide show would.
-    const plays = by === 1 && !isPlayingOn;
-    if (isPlayingOn) controller.pause();
-    isPlayingOn = plays;
-    await presses.add(() =>
-      plays ? playToCaption(controller, () => isPlayingOn) : goToCaption(controller, by),
-    );
-    if (plays) isPlayingOn = false;
+    const plays = by === 1 && playingOn === null;
+    const move = plays ? playToCaption(controller) : goToCaption(controller, by);
+    playingOn = plays ? move : null;
+    await move;
+    if (playingOn === move) playingOn = null;
   };
 
   const handleKeyDown = (event: KeyboardEvent) => {

@@ -3,11 +3,8 @@ import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { useCheckedOfferedActions } from '../actions/check-offered-actions.ts';
 import { runActionOrOpenForm } from '../actions/run-action-or-open-form.ts';
-import {
-  allActionButtonVerbs,
-  clientActionVerbs,
-  runActionButtonVerb,
-} from '../actions/action-button-verbs.ts';
+import { allActionButtonVerbs, clientActionVerbs } from '../actions/action-button-verbs.ts';
+import { clickActionButton } from '../actions/click-action-button.ts';
 import { isZoneRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
@@ -83,7 +80,7 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
               key={verb.id}
               type="button"
               title={verb.action === null ? undefined : verb.target}
-              onClick={withClose(() => runActionButtonVerb(controller, verb.id))}
+              onClick={withClose(() => clickActionButton(controller, verb))}
             >
               {actionButtonLabel(verb)}
             </button>

@@ -11,14 +11,20 @@ import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import { captionCountBetween } from './hidden-captions.ts';
 import type { Commands } from './history.ts';
+import type { Planned } from './run-editor.ts';
 
-/** Replaces all of the run's commands. */
+/** Replaces all of the run's commands. The playhead moves to `at`, if that is given. */
 export function setCommands(
   controller: Controller,
   commands: Commands,
+  at?: SimTime,
 ): Promise<Result<true, RefusalReason>> {
   return controller.edit(({ document }) =>
-    ok({ document: { ...document, commands: sortCommands(commands) }, names: ['commands'] }),
+    ok({
+      document: { ...document, commands: sortCommands(commands) },
+      names: ['commands'],
+      ...(at !== undefined && { moment: () => at }),
+    }),
   );
 }
 
@@ -30,31 +36,32 @@ export function moveCommand(
 ): Promise<Result<true, RefusalReason>> {
   const { untilUs } = controller.store.getState();
   const clampedAt = Math.round(Math.min(Math.max(0, at), untilUs));
-  return replaceCommand(controller, index, (command) => [{ ...command, at: clampedAt }]);
+  return replaceCommand(controller, index, (command) => ok([{ ...command, at: clampedAt }]));
 }
 
 /** Replaces a command by the action in `text`, such as `splitRegion region=3`, at time `at`. */
-export async function editCommand(
+export function editCommand(
   controller: Controller,
   index: number,
   at: SimTime,
   text: string,
 ): Promise<Result<true, RefusalReason>> {
-  const { parseAction } = await import('../../scenario/actions/parse-action.ts');
-  const action = parseAction(text);
-  if (!action.ok) return action;
-  return replaceCommand(controller, index, () => [{ at, ...action.value }]);
+  return replaceCommand(controller, index, async () => {
+    const { parseAction } = await import('../../scenario/actions/parse-action.ts');
+    const action = parseAction(text);
+    return action.ok ? ok([{ at, ...action.value }]) : action;
+  });
 }
 
 export function removeCommand(controller: Controller, index: number): Promise<Result<true, RefusalReason>> {
-  return replaceCommand(controller, index, () => []);
+  return replaceCommand(controller, index, () => ok([]));
 }
 
 /** Replaces the command at `index` in the list that is shown now. Edits that are still queued may move that command, or remove it. */
 async function replaceCommand(
   controller: Controller,
   index: number,
-  replace: (command: ScenarioCommand) => Commands,
+  replace: (command: ScenarioCommand) => Planned<Commands>,
 ): Promise<Result<true, RefusalReason>> {
   const shownCommands = controller.store.getState().commands;
   const command = shownCommands[index];
@@ -66,7 +73,9 @@ async function replaceCommand(
     const commandIndex =
       commands === shownCommands ? index : commands.findIndex((each) => sameCommand(each, command));
     if (commandIndex < 0) return fail(say.timeline.noCommand);
-    const replacements = replace(command);
+    const replaced = await replace(command);
+    if (!replaced.ok) return replaced;
+    const replacements = replaced.value;
     const write = testWriteOf(command, commands);
     const editedCommands = commands
       .toSpliced(commandIndex, 1, ...replacements)

@@ -10,6 +10,7 @@ import type { AuthoredDocument, Authorship } from '../../scenario/document/autho
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { absentCommandPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
+import { skippedWaitsOf } from '../../scenario/document/load-pause.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
 import type { KeptTries } from '../../scenario/document/tries.ts';
@@ -79,7 +80,15 @@ export function historyOf(opened: AuthoredDocument): History {
   const { commands } = document;
   const authors = authorsOf(opened);
   const userCommands = commands.filter((_, index) => authors[index] === 'click');
-  const causeOf = (command: ScenarioCommand) => operationOfTestWrite(command, commands) ?? command;
+  // The command that resumes the load after a skip belongs to the click that paused it, like a test write to its action.
+  const pauseBefore = new Map<ScenarioCommand, ScenarioCommand>(
+    skippedWaitsOf({ ...document, commands: userCommands }).map(({ commands: [pause, resume] }) => [
+      resume,
+      pause,
+    ]),
+  );
+  const causeOf = (command: ScenarioCommand) =>
+    pauseBefore.get(command) ?? operationOfTestWrite(command, commands) ?? command;
   const clickCommands = userCommands.filter(
     (command) => !isContinueRunCommand(command) && causeOf(command) === command,
   );
@@ -170,7 +179,19 @@ export function hasSteps({ past, future }: History): boolean {
   return past.length + future.length > 0;
 }
 
+/**
+ * Returns where the playhead goes when Undo or Redo leads from one version to another; null if it stays. Undoing a skip returns to its start,
+ * because otherwise the whole skipped stretch would be simulated again under load.
+ */
+export function momentAfterMove(from: Version, to: Version): ((now: SimTime) => SimTime) | null {
+  const { document, leftAt } = to;
+  if (!sharesTimeline(document, from.document)) return leftAt === undefined ? null : () => leftAt;
+  const isRemoved = absentCommandPredicate(document.commands);
+  const skip = skippedWaitsOf(from.document).find(({ commands }) => commands.every(isRemoved));
+  return skip === undefined ? null : (now) => Math.min(now, skip.from);
+}
+
 /** True if a command or a moment of one document means the same in the other: they have the same cluster and the same timers. */
-export function sharesTimeline(a: ScenarioDoc, b: ScenarioDoc): boolean {
+function sharesTimeline(a: ScenarioDoc, b: ScenarioDoc): boolean {
   return isDeepEqual([a.cluster, a.config.raft], [b.cluster, b.config.raft]);
 }

@@ -65,41 +65,40 @@ async function possibleActionsOf(
  * nothing.
  */
 export async function pressLessonSwitch(controller: Controller, pressed: ExerciseButton): Promise<void> {
-  const { store } = controller.run;
+  const { store } = controller;
   const lesson = lessonIfOpen(store.getState());
   const stop = lesson?.move === null ? timedLessonStopsOf(lesson)[lesson.index] : undefined;
   if (lesson === null || !isRunReady(store.getState()) || stop?.switches?.includes(pressed) !== true) return;
   const pressToken = {};
   const isCurrentPress = () => lessonIfOpen(store.getState())?.press === pressToken;
-  if ('replays' in pressed) {
-    updateLessonState(store, { press: pressToken });
-    const commands = replayedCommands(pressed, lesson.run.commands, stop.at);
-    await Promise.all([controller.playFrom(stop.at), setCommands(controller, commands)]);
-  } else await queuePress(controller, pressed, pressToken);
-  if (!isCurrentPress()) return;
-  // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
-  if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isCurrentPress);
-  controller.pause();
-  updateLessonState(store, { press: null });
+  await controller.intend(async (turn) => {
+    if (!('replays' in pressed)) await actOnPress(turn, pressed, pressToken);
+    else if (beginPress(turn, pressToken)) {
+      const commands = replayedCommands(pressed, lesson.run.commands, stop.at);
+      await turn.playAfter(() => setCommands(turn, commands, stop.at));
+    }
+    if (!isCurrentPress()) return;
+    // If the first press of a switch was refused, the run is unchanged, and the lesson stays paused at its stop.
+    if (!isRunUnchanged(lesson.run, store.getState())) return paceTurn(controller, isCurrentPress);
+    turn.pause();
+    updateLessonState(store, { press: null });
+  });
 }
 
-/**
- * Puts a press into the controller's queue at once, so that Undo, a link or leaving the lesson cannot overtake it. Its actions are chosen
- * only when its turn comes, since they depend on the presses before it.
- */
-function queuePress(controller: Controller, pressed: ToggleOrPushButton, pressToken: object): Promise<void> {
-  const { store } = controller.run;
-  const plan = async (engine: EngineCalls) => {
-    const actions = await possibleActionsOf(pressed, engine, store.getState());
-    const lesson = lessonIfOpen(store.getState());
-    // Moving to a stop, as Start again does, restores the lesson's run, so an earlier press is no longer needed.
-    const isSuperseded = store.signal.aborted || (lesson !== null && lesson.move !== null);
-    if (actions.length === 0 || isSuperseded) return [];
-    if (lesson !== null) updateLessonState(store, { press: pressToken });
-    controller.play();
-    return actions;
-  };
-  return controller.actOnPlan(plan, { keeps: 'nothing', continues: 'always' }, pressToken);
+/** Carries out a switch's actions. They are chosen only in the press's turn, since they depend on the presses before it. */
+async function actOnPress(turn: Controller, pressed: ToggleOrPushButton, pressToken: object): Promise<void> {
+  const actions = await turn.ask((engine) => possibleActionsOf(pressed, engine, turn.store.getState()));
+  if (actions === null || actions.length === 0 || !beginPress(turn, pressToken)) return;
+  for (const action of actions) await turn.act(action, { keeps: 'nothing', continues: 'always' }, pressToken);
+  turn.play();
+}
+
+/** Marks a press as the current one. Returns false if the lesson is moving to a stop, as after Start again, which reverts the press anyway. */
+function beginPress({ run: { store } }: Controller, pressToken: object): boolean {
+  const lesson = lessonIfOpen(store.getState());
+  if (store.signal.aborted || (lesson !== null && lesson.move !== null)) return false;
+  if (lesson !== null) updateLessonState(store, { press: pressToken });
+  return true;
 }
 
 /**

@@ -33,8 +33,11 @@ export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Fr
  * If a drawn message has already arrived, queues a seek back to when it was in flight, but not to before a command issued during the
  * flight.
  */
-export function seekToMessageFlight(controller: Controller, seq: number | null): void {
-  const { arrows, cursor, commands } = controller.store.getState();
+export function seekToMessageFlight(
+  controller: Controller,
+  seq: number | null,
+  { arrows, cursor, commands }: UiState = controller.store.getState(),
+): void {
   const drawnMessage = arrows.find(({ message }) => message.seq === seq)?.message;
   if (drawnMessage !== undefined && drawnMessage.dueAt <= cursor)
     void controller.seek(

@@ -13,41 +13,43 @@ function sentenceSince({ store }: Controller): SimTime {
   return narrate(state, state.frame, state.cursor).at;
 }
 
-/** Plays until the next sentence appears, and pauses there. Also returns when something else pauses the run. */
-export async function playToCaption(controller: Controller, isWanted: () => boolean): Promise<void> {
-  const { signal } = controller.run.store;
-  await controller.idle();
-  if (signal.aborted || !isWanted()) return;
-  const sentenceStartAt = sentenceSince(controller);
-  controller.play();
-  while (
-    !signal.aborted &&
-    controller.store.getState().playing &&
-    sentenceSince(controller) <= sentenceStartAt
-  )
-    await new Promise(requestAnimationFrame);
-  if (!signal.aborted) controller.pause();
+/**
+ * Plays until the next sentence appears, and pauses there. Also returns when something else pauses the run. Only the start waits in the
+ * queue, so the user can act while it plays.
+ */
+export async function playToCaption(controller: Controller): Promise<void> {
+  const findStart = async (turn: Controller) => {
+    await turn.idle();
+    return { signal: turn.run.store.signal, at: sentenceSince(turn) };
+  };
+  const start = await controller.intend(findStart, { playing: true });
+  if (start === null) return;
+  const isPlaying = () => !start.signal.aborted && controller.store.getState().playing;
+  while (isPlaying() && sentenceSince(controller) <= start.at) await new Promise(requestAnimationFrame);
+  if (isPlaying()) controller.pause();
 }
 
 /** Jumps to the next sentence, or back to the one before, and pauses there. */
-export function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
-  controller.pause();
-  return jumpToCaption(controller, by);
+export async function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
+  await controller.intend((turn) => jumpToCaption(turn, by), { isSeek: true, playing: false });
 }
 
 /** Jumps to the next or previous sentence. Unlike with `goToCaption`, a run that was playing plays on. */
 export async function jumpToCaption(controller: Controller, by: 1 | -1): Promise<void> {
-  const { store } = controller.run;
-  store.setState({ isScrubbing: true });
-  await searchCaption(controller, by);
-  store.setState({ isScrubbing: false });
+  const jump = async (turn: Controller) => {
+    const { store } = turn.run;
+    store.setState({ isScrubbing: true });
+    await searchCaption(turn, by);
+    store.setState({ isScrubbing: false });
+  };
+  await controller.intend(jump, { isSeek: true });
 }
 
 async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> {
-  const { store } = controller.run;
+  const { store } = controller;
   const since = () => sentenceSince(controller);
   const seekTo = async (at: SimTime): Promise<void> => {
-    if (store.signal.aborted) return;
+    if (controller.isInterrupted) return;
     await controller.seek(at);
     await controller.idle();
   };
@@ -59,11 +61,8 @@ async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> 
     return;
   }
   const stride = SEARCH_STEP_US * (store.getState().scenario?.rate ?? 1);
-  for (let i = 0; i < STRIDES_MAX && !controller.atEnd(); i++) {
-    const at = store.getState().cursor + stride;
-    await seekTo(at);
-    // Give up if the user has moved the playhead meanwhile.
-    if (Math.abs(store.getState().cursor - at) > stride && !controller.atEnd()) return;
+  for (let i = 0; i < STRIDES_MAX && !controller.atEnd() && !controller.isInterrupted; i++) {
+    await seekTo(store.getState().cursor + stride);
     if (since() <= sentenceStartAt) continue;
     // One search step may have skipped over several sentences of the narration, so search back for the first of them.
     let next = since();

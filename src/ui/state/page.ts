@@ -35,8 +35,8 @@ export interface Page {
   openFragment(fragment: string): void;
   /** Opens a scenario and plays it from the start. With a `viewpoint`, it opens paused at that moment unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
-  /** The link to what the screen shows. */
-  link(): Promise<Result<string>>;
+  /** The link to what the screen shows once the earlier clicks have been recorded. A gesture passes its own controller. */
+  link(turn?: Controller): Promise<Result<string>>;
   linkTo(address: PageAddress): Promise<Result<string>>;
   /**
    * Copies a link to the clipboard: to this run, to an address, or a link that is still being made. Call this during the click, or WebKit

@@ -9,7 +9,7 @@ import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
 import type { StoryTracker } from './story-tracker.ts';
-import type { RequestQueue } from './request-queue.ts';
+import type { IntentQueue } from './intent-queue.ts';
 
 /** Worker time per animation frame: leaves room for painting at 60 Hz. */
 const BUDGET_MS = 10;
@@ -41,13 +41,13 @@ export function isPlaybackAdvancing({ playing, isScrubbing }: UiState): boolean 
 
 interface Parts extends Pick<RunServices, 'engine' | 'host' | 'crashed'> {
   readonly store: RunStore;
-  readonly turns: RequestQueue;
+  readonly queue: IntentQueue;
   readonly publisher: FramePublisher;
   readonly questions: PaneQueries;
   readonly story: StoryTracker;
 }
 
-/** Moves the playhead on each animation frame while `playing` is set and no request is queued, with at most one `advance` in flight. */
+/** Moves the playhead on each animation frame while `playing` is set and no intent is queued, with at most one `advance` in flight. */
 export class Playback {
   /** While set, playback pauses when `condition` becomes true, and records in `met` what met it. */
   watch: { readonly condition: RunCondition; met: string | null } | null = null;
@@ -86,10 +86,10 @@ export class Playback {
   }
 
   private readonly onFrame = (): void => {
-    const { store, host, turns } = this.services;
+    const { store, host, queue } = this.services;
     this.frameRequest = host.requestFrame(this.onFrame);
     const { frame, cursor, rate, pace, untilUs } = store.getState();
-    if (frame === null || turns.length > 0) return;
+    if (frame === null || !queue.isEmpty) return;
     if (!this.isAdvancing && isPlayheadAtEnd(store.getState())) {
       store.setState(PAUSED);
       return;
@@ -140,7 +140,7 @@ export class Playback {
   }
 
   private async advanceTo(target: SimTime, isRecording: boolean): Promise<void> {
-    const { engine, store, turns, publisher, crashed } = this.services;
+    const { engine, store, queue, publisher, crashed } = this.services;
     this.isAdvancing = true;
     const from = store.getState().cursor;
     try {
@@ -153,7 +153,7 @@ export class Playback {
       const { at } = advanceReply.frame;
       this.share = at < Math.floor(target) ? Math.max(0, at - from) / (target - from) : 1;
       // Drop the answer if a pause or another request came meanwhile.
-      if (this.frameRequest === null || turns.length > 0) return;
+      if (this.frameRequest === null || queue.hasRequests) return;
       const metCondition = advanceReply.met ?? null;
       if (watch !== null) watch.met = metCondition;
       publisher.take(advanceReply, metCondition === null ? target : null);

@@ -6,16 +6,19 @@ import { loadPauseBetween } from '../../scenario/document/load-pause.ts';
 import type { Controller } from './controller.ts';
 import type { UiState } from './store.ts';
 
+/** Pause, Stop and a seek elsewhere all end a long run to a time. */
+const LONG_SEEK = { isSeek: true, playing: false } as const;
+
 /** Runs to the time `at`. A run that ends before then is continued from its end, as it is when the user acts. */
 export async function runToTime(controller: Controller, at: SimTime): Promise<void> {
-  controller.pause();
-  const { run } = controller;
-  await controller.seek(at);
-  const { cursor, commands } = controller.store.getState();
-  if (run !== controller.run || cursor >= at || !controller.atEnd() || commands.some(isContinueRunCommand))
-    return;
-  if ((await controller.act({ do: 'continueRun' }, { keeps: 'everything', continues: 'never' })).ok)
-    await controller.seek(at);
+  await controller.intend(async (turn) => {
+    if (!turn.store.getState().commands.some(isContinueRunCommand)) {
+      await turn.seek(at);
+      if (turn.isInterrupted || turn.store.getState().cursor >= at || !turn.atEnd()) return;
+      if (!(await turn.act({ do: 'continueRun' }, { keeps: 'everything', continues: 'never' })).ok) return;
+    }
+    await turn.finishAt(at);
+  }, LONG_SEEK);
 }
 
 /** Returns the commands that would pause the load from the playhead until shortly before `at`; null if that is of no use. */
@@ -25,23 +28,24 @@ export function loadPauseUntil({ scenario, commands, cursor }: UiState, at: SimT
 
 /** Runs to `at` with the load paused. Both of the pause's commands are given at once, so they are one step of Undo, and outlast a stop on the way. */
 export async function skipToTime(controller: Controller, at: SimTime): Promise<void> {
-  controller.pause();
-  const [, resume] = loadPauseUntil(controller.store.getState(), at) ?? [];
-  if (resume !== undefined) {
-    const gesture = {};
-    const paused = await controller.act(
-      { do: 'setLoad', times: 0 },
-      { keeps: 'everything', continues: 'always' },
-      gesture,
-    );
-    if (!paused.ok) return;
-    await controller.edit(({ document }) =>
-      ok({
-        document: { ...document, commands: sortCommands([...document.commands, resume]) },
-        names: ['commands'],
+  await controller.intend(async (turn) => {
+    const [, resume] = loadPauseUntil(turn.store.getState(), at) ?? [];
+    if (resume !== undefined) {
+      const gesture = {};
+      const paused = await turn.act(
+        { do: 'setLoad', times: 0 },
+        { keeps: 'everything', continues: 'always' },
         gesture,
-      }),
-    );
-  }
-  await runToTime(controller, at);
+      );
+      if (!paused.ok) return;
+      await turn.edit(({ document }) =>
+        ok({
+          document: { ...document, commands: sortCommands([...document.commands, resume]) },
+          names: ['commands'],
+          gesture,
+        }),
+      );
+    }
+    await runToTime(turn, at);
+  }, LONG_SEEK);
 }

@@ -13,7 +13,8 @@ import { storeScopedToSignal } from './run-store.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { StoryTracker } from './story-tracker.ts';
-import type { QueuedRequest, RequestQueue } from './request-queue.ts';
+import type { IntentQueue } from './intent-queue.ts';
+import type { Intent } from './intent.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/display-choices.ts';
@@ -60,7 +61,7 @@ export class Run {
 
   constructor(
     private readonly services: RunServices,
-    turns: RequestQueue,
+    queue: IntentQueue,
     spare: SpareEngine | null = null,
   ) {
     const { engine, host, crashed } = services;
@@ -73,7 +74,7 @@ export class Run {
     this.publisher = publisher;
     this.questions = paneQueries;
     this.story = story;
-    this.playback = new Playback({ ...services, store, turns, publisher, questions: paneQueries, story });
+    this.playback = new Playback({ ...services, store, queue, publisher, questions: paneQueries, story });
     store.subscribe((state, before) => {
       const hasPaused = before.playing && !state.playing;
       if (hasPaused) publisher.show(true);
@@ -93,29 +94,39 @@ export class Run {
     return this.destination ?? pendingSeek?.to ?? Math.floor(cursor);
   }
 
+  /** True if a seek has been overtaken before it arrived, or is still in progress. */
+  get isSeeking(): boolean {
+    return this.destination !== null;
+  }
+
+  /** False while a seek's target is known only here. The state has it once the seek has arrived, or has turned out to be long. */
+  get isTargetInState(): boolean {
+    return this.destination === null || this.destination === this.store.getState().pendingSeek?.to;
+  }
+
   get isBusy(): boolean {
     const hasPendingQueries = this.questions.open || this.story.open;
     return hasPendingQueries || this.playback.isAdvancing || this.store.getState().isComparing;
   }
 
   /** Seeks to `at`. Time that is not computed yet is computed in chunks, so that the page shows progress and the seek can be interrupted. */
-  async travel(request: QueuedRequest, at: SimTime): Promise<void> {
+  async travel(intent: Intent, at: SimTime): Promise<void> {
     const { engine } = this.services;
     const to = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
     const hasReachedTarget = ({ frame }: AdvanceReply) => frame.at >= to || frame.run !== 'running';
-    const isOvertaken = () => request.overtakenBy !== null;
     this.destination = to;
-    if (isOvertaken() || this.store.signal.aborted) return;
-    request.isTravelling = true;
+    if (intent.isOvertaken || this.store.signal.aborted) return;
+    intent.isSeek ||= intent.isInLastStep;
     let seekReply = await engine.seek(to, BUDGET_SEEK_MS);
     const from = seekReply.frame.at;
     while (!hasReachedTarget(seekReply)) {
-      if (isOvertaken()) return;
-      if (request.isStopped) break;
+      if (intent.isOvertaken) return;
+      if (intent.isStopped) break;
       // Request the next chunk first, so that the worker computes while the page draws.
       const next = engine.advance(to, BUDGET_SEEK_CHUNK_MS);
       this.passing = seekReply.frame;
       this.store.setState({ pendingSeek: { from, to, at: seekReply.frame.at } });
+      if (intent.isInLastStep) intent.markRecorded();
       seekReply = await next;
     }
     this.publisher.take(seekReply, null);

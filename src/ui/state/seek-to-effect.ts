@@ -24,10 +24,14 @@ export async function seekToEffectOfCommand(controller: Controller, place: numbe
     await controller.seek(commands[place]?.at ?? state.cursor);
     return;
   }
-  const { run } = controller;
-  if (!(await controller.seekFound((engine) => closeOf(episode, engine, run.store.signal)))) return;
-  run.store.setState({ heldEpisode: episode, experiment: null });
-  controller.refresh();
+  const seekAndNarrate = async (turn: Controller) => {
+    const { store } = turn.run;
+    const isFound = await turn.seekFound((engine) => closeOf(episode, engine, store.signal));
+    if (!isFound || turn.isInterrupted) return;
+    store.setState({ heldEpisode: episode, experiment: null });
+    turn.refresh();
+  };
+  await controller.intend(seekAndNarrate, { isSeek: true, playing: false });
 }
 
 /** Returns the time at which the measurement of an episode's effects ends; null if its commands are gone, or `signal` is aborted. */

@@ -312,7 +312,7 @@ export async function loadedTestPage() {
     owner.addEventListener('abort', () => spare.close());
     return spare;
   };
-  const controller = new Controller({
+  const controller = Controller.create({
     engine,
     store,
     host,

@@ -48,7 +48,7 @@ export async function trySomethingElse(controller: Controller): Done {
 export async function openTry(controller: Controller, commands: Commands): Done {
   return told(
     controller,
-    await controller.playAfter(editTries(controller, (open) => switchingTo(commands, open))),
+    await controller.playAfter((turn) => editTries(turn, (open) => switchingTo(commands, open))),
   );
 }
 

@@ -1,5 +1,5 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
-import { memo, useRef, useState } from 'react';
+import { memo, useRef } from 'react';
 import { firstTrueKey } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
@@ -10,7 +10,6 @@ import type { ProtocolStep } from '../narration/command-data.ts';
 import { stripMarkup } from '../narration/markup.ts';
 import { authoredCaptionsSoFar } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';
-import { GestureQueue } from '../state/gesture-queue.ts';
 import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
 import { stepDetailsThatFit } from './step-details.ts';
@@ -38,10 +37,6 @@ export function ProtocolStepsNav({
   const { controller } = usePage();
   const { scenario, marks, cursor, tracedFrom } = state;
   const { steps, stepsFrom } = narrative;
-  const goToStep = (index: number) => {
-    controller.pause();
-    void controller.seek(index);
-  };
   if (steps.length === 0) {
     const captions =
       scenario === null || state.episode !== null
@@ -102,7 +97,7 @@ export function ProtocolStepsNav({
           data-shows={details?.[index]}
           aria-current={index === lastDoneIndex ? 'step' : undefined}
           disabled={step.at === null}
-          onClick={() => goToStep(step.at ?? 0)}
+          onClick={() => controller.pauseAt(step.at ?? 0)}
         >
           <i />
           {labelOf(step)}
@@ -118,9 +113,7 @@ export function ProtocolStepsNav({
 /** Buttons that jump to the previous and next sentence. Unlike with the arrow keys, a run that was playing continues from there. */
 export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
-  // Finding the next sentence of the narration takes several seeks, so a second click waits for the first to finish.
-  const [clicks] = useState(() => new GestureQueue(controller));
-  const goToAdjacentStep = (direction: 1 | -1) => void clicks.add(() => jumpToCaption(controller, direction));
+  const goToAdjacentStep = (direction: 1 | -1) => void jumpToCaption(controller, direction);
   return (
     <span className="story-turn" data-repeats="">
       <button

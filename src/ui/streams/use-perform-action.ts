@@ -6,7 +6,7 @@ import { usePage } from '../state/context.ts';
 export function usePerformAction(): (action: Action) => void {
   const { controller } = usePage();
   return (action) => {
-    if (action.do === 'sql') void controller.playAfter(applyActionKeepingScript(controller, action));
+    if (action.do === 'sql') void controller.playAfter((turn) => applyActionKeepingScript(turn, action));
     else void applyClickedAction(controller, action);
   };
 }

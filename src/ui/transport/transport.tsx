@@ -127,7 +127,7 @@ export function NarrationButtons({ state, narrative }: Sentence) {
       {frame !== null && canContinueRun(frame) && (
         <Button
           data-way-out=""
-          onClick={() => void controller.playAfter(controller.act({ do: 'continueRun' }))}
+          onClick={() => void controller.playAfter((turn) => turn.act({ do: 'continueRun' }))}
         >
           {words.keepRunning}
         </Button>

@@ -3,6 +3,7 @@ import { isBetweenFlaps } from '../../scenario/actions/inverse.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { openTriesOf, type OpenTries } from '../../scenario/document/kept-tries.ts';
 import { keepsCommandsAhead, runExtensionModeOf } from '../state/continuation.ts';
+import type { Controller } from '../state/controller.ts';
 import type { Page } from '../state/page.ts';
 import { showTool } from '../state/tools.ts';
 import { setTries } from '../state/tries.ts';
@@ -20,9 +21,13 @@ export function openTriesOn({ store }: Pick<Page, 'store'>): OpenTries | null {
  * fault themselves. They stay between two occurrences of a flapping fault, since the next occurrence is the trouble.
  */
 export async function askWhatWouldHelp(page: Page): Promise<void> {
+  const branch = (turn: Controller) => branchAtPlayhead({ ...page, controller: turn });
+  if ((await page.controller.intend(branch, { playing: false })) === true) await addRemedies(page, 'likely');
+}
+
+/** Opens the comparison of remedies, which diverge at the playhead. Returns false if that was refused. */
+async function branchAtPlayhead(page: Page): Promise<boolean> {
   const { controller, store, engine } = page;
-  controller.pause();
-  await controller.settled();
   const state = store.getState();
   const former = openTriesOn(page);
   if (former?.tries.at !== momentOf(state)) {
@@ -33,11 +38,11 @@ export async function askWhatWouldHelp(page: Page): Promise<void> {
       !isImportedScenario(state.scenario) &&
       !keepsCommandsAhead(state) &&
       !isBetweenFlaps(state.commands, momentOf(state));
-    if (!(await setTries(controller, { at: controller.run.moment, kept: [] }, endsScript)).ok) return;
+    if (!(await setTries(controller, { at: controller.run.moment, kept: [] }, endsScript)).ok) return false;
     if (former !== null && former.all.length > 0) controller.toast('info', triesStrings().replaced);
   }
   showTool(controller, 'tries');
-  await addRemedies(page, 'likely');
+  return true;
 }
 
 /** Searches for remedies at the moment from which remedies are compared, and adds the best ones to the comparison. */

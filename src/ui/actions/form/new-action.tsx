@@ -10,13 +10,15 @@ import { ActionForm } from './action-form.tsx';
 export function NewActionForm({ question }: { question: ActionFormRequest }) {
   const page = usePage();
   const { store, controller } = page;
-  const submit = async (action: Action) => {
-    // Check with the engine first, so that a refusal shows in the form and not in a toast.
-    const [refusal] = await fetchActionRefusals(page, [action]);
-    if (refusal) return refusal;
-    const applyResult = await applyClickedAction(controller, action, storyNeedsTestWrite(store.getState()));
-    return applyResult.ok ? null : applyResult.error;
-  };
+  const submit = (action: Action) =>
+    controller.intend(async (turn) => {
+      // Check with the engine first, so that a refusal shows in the form and not in a toast.
+      const [refusal] = await fetchActionRefusals(page, [action]);
+      if (refusal) return refusal;
+      const sendsTestWrite = storyNeedsTestWrite(store.getState());
+      const applyResult = await applyClickedAction(turn, action, { sendsTestWrite });
+      return applyResult.ok ? null : applyResult.error;
+    });
   return (
     <ActionForm question={question} onSubmit={submit} onClose={() => store.setState({ asking: null })} />
   );
