@@ -3,7 +3,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { runToOpenFromUrl } from '../../src/app/address.ts';
-import { createApi } from '../../src/app/api.ts';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/random-draws.ts';
@@ -26,28 +25,23 @@ import { openTab, startEngine, valueOf, type TestTab } from './tab.ts';
  * gestures one at a time. After each burst, both must have the same undo history, playhead and run, and must have received the same answers.
  */
 
-interface Visitor {
-  readonly tab: TestTab;
-  readonly script: ReturnType<typeof createApi>;
-}
-
 /** A gesture resolves to what it told the visitor, if that is to be compared. */
-type Gesture = (visitor: Visitor) => Promise<unknown> | undefined;
+type Gesture = (tab: TestTab) => Promise<unknown> | undefined;
 
 /** Chooses a gesture while looking at the hurried visitor's screen. */
 type Draw = (rng: Rng, screen: TestTab) => Gesture;
 
 const silently =
-  (act: (visitor: Visitor) => unknown): Gesture =>
-  async (visitor) => {
-    await act(visitor);
+  (act: (tab: TestTab) => unknown): Gesture =>
+  async (tab) => {
+    await act(tab);
   };
 
 const clickButton: Draw = (rng, { state }) => {
   const buttons = allActionButtonVerbs(state).slice(0, 4);
   const seen = buttons[rng.below(4)];
   // While a run is being rebuilt, the buttons are disabled.
-  return silently(({ tab }) => seen && clickActionButton(tab.controller, seen));
+  return silently((tab) => seen && clickActionButton(tab.controller, seen));
 };
 
 const randomTime = (rng: Rng) => rng.below(4 * US_PER_S);
@@ -58,60 +52,40 @@ const DRAWS = {
   'a third button': clickButton,
   menu(rng) {
     const action = { do: 'put', key: 'z', value: `${rng.below(1_000)}` } as const;
-    return ({ tab }) => applyClickedAction(tab.controller, action);
+    return (tab) => applyClickedAction(tab.controller, action);
   },
-  refused:
-    () =>
-    ({ tab }) =>
-      applyClickedAction(tab.controller, { do: 'restart', process: 'store-1' }),
-  undo:
-    () =>
-    ({ tab }) =>
-      tab.undo(),
-  'undo again':
-    () =>
-    ({ tab }) =>
-      tab.undo(),
-  redo:
-    () =>
-    ({ tab }) =>
-      tab.redo(),
+  refused: () => (tab) => applyClickedAction(tab.controller, { do: 'restart', process: 'store-1' }),
+  undo: () => (tab) => tab.undo(),
+  'undo again': () => (tab) => tab.undo(),
+  redo: () => (tab) => tab.redo(),
   seek(rng) {
     const at = rng.chance(1, 4) ? 0 : randomTime(rng);
-    return ({ tab }) => tab.controller.seek(at);
+    return (tab) => tab.controller.seek(at);
   },
   'seek by'(rng) {
     const us = rng.below(US_PER_S) - US_PER_S / 2;
-    return ({ tab }) => tab.controller.seekBy(us);
+    return (tab) => tab.controller.seekBy(us);
   },
-  step:
-    () =>
-    ({ tab }) =>
-      tab.controller.step('event'),
-  'previous sentence':
-    () =>
-    ({ tab }) =>
-      goToCaption(tab.controller, -1),
+  step: () => (tab) => tab.controller.step('event'),
+  'previous sentence': () => (tab) => goToCaption(tab.controller, -1),
   'run until'(rng) {
     const at = randomTime(rng);
-    return ({ tab }) => skipToTime(tab.controller, at);
+    return (tab) => skipToTime(tab.controller, at);
   },
   rule(rng) {
     const isOn = rng.chance(1, 2);
-    return ({ tab }) =>
+    return (tab) =>
       rerun(tab.controller, ({ rules }) => ({ rules: withRuleSwitched(rules, 'R-PREVOTE', isOn) }));
   },
   tool(rng) {
     const tool = rng.chance(1, 2) ? 'log' : null;
-    return silently(({ tab }) => showTool(tab.controller, tool));
+    return silently((tab) => showTool(tab.controller, tool));
   },
   // A link has a fingerprint only if the engine has caught up, and shows the tool that is open once it is ready.
-  link:
-    () =>
-    async ({ tab }) => {
-      const { scenario, viewpoint } = valueOf(await runToOpenFromUrl(await tab.link()));
-      return [omitDefaults(scenario), viewpoint.at ?? 0, viewpoint.clicks];
-    },
+  link: () => async (tab) => {
+    const { scenario, viewpoint } = valueOf(await runToOpenFromUrl(await tab.link()));
+    return [omitDefaults(scenario), viewpoint.at ?? 0, viewpoint.clicks];
+  },
   'script acts'(rng) {
     const action = `put key=y value=${rng.below(1_000)}`;
     return async ({ script }) => (await script.do(action)).ok;
@@ -124,8 +98,8 @@ const DRAWS = {
     () =>
     ({ script }) =>
       script.commands(),
-  play: () => silently(({ tab }) => tab.controller.play()),
-  pause: () => silently(({ tab }) => tab.controller.pause()),
+  play: () => silently((tab) => tab.controller.play()),
+  pause: () => silently((tab) => tab.controller.pause()),
 } satisfies Record<string, Draw>;
 
 type GestureName = keyof typeof DRAWS;
@@ -149,16 +123,11 @@ function drawName(rng: Rng, previous: GestureName | undefined): GestureName {
   );
 }
 
-async function arrive(link: string, rng: Rng): Promise<Visitor> {
-  const tab = await openTab(
-    link,
-    {},
-    { startEngine: () => startSlowEngine(rng), startSpareEngine: startEngine },
-  );
-  return { tab, script: createApi(tab, Promise.resolve(true), tab.opener) };
+function arrive(link: string, rng: Rng): Promise<TestTab> {
+  return openTab(link, {}, { startEngine: () => startSlowEngine(rng), startSpareEngine: startEngine });
 }
 
-async function outcomeFor({ tab }: Visitor) {
+async function outcomeFor(tab: TestTab) {
   await tab.settled();
   const { history, cursor, frame, playing } = tab.state;
   const { past, present, future } = must(history, 'a history');
@@ -186,7 +155,7 @@ test.each(STARTS.flatMap((start) => SEEDS.map((seed) => [start, seed] as const))
       for (let left = 2 + rng.below(5); left > 0; left--) {
         const name = drawName(rng, made.at(-1)?.name);
         const draw: Draw = DRAWS[name];
-        const gesture = draw(rng, hurried.tab);
+        const gesture = draw(rng, hurried);
         made.push({ name, gesture, answer: gesture(hurried) });
         // Each click or call comes in a task of its own.
         for (let turns = pick([1, 1, 3, 12], rng); turns > 0; turns--) await setImmediate();
@@ -195,7 +164,7 @@ test.each(STARTS.flatMap((start) => SEEDS.map((seed) => [start, seed] as const))
       const answers = [];
       for (const { gesture } of made) {
         answers.push(await gesture(patient));
-        await patient.tab.settled();
+        await patient.settled();
       }
       expect(await outcomeFor(hurried), why).toEqual(await outcomeFor(patient));
       expect(await Promise.all(made.map(({ answer }) => Promise.resolve(answer))), why).toEqual(answers);

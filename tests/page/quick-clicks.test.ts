@@ -1,5 +1,4 @@
 import { expect, test, vi } from 'vitest';
-import { createApi } from '../../src/app/api.ts';
 import { must } from '../../src/base/assert.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { isPressed } from '../../src/scenario/library/lessons/switches.ts';
@@ -215,7 +214,7 @@ test('undoing a skip returns to where the skip began, also for the recipient of 
 
 test('a script’s calls keep their order without being awaited, even across a load', async () => {
   const tab = await openTab('#/healthy-cluster?t=1s');
-  const api = createApi(tab, Promise.resolve(true), tab.opener);
+  const { script: api } = tab;
   const [, , before, , waited, , after] = await Promise.all([
     api.seek('2s'),
     api.do('kill process=store-1'),

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, vi } from 'vitest';
 import type { BrowserTab } from '../../src/app/address-bar.ts';
+import { createApi } from '../../src/app/api.ts';
 import { createPage, type PageHost } from '../../src/app/page.ts';
 import { must } from '../../src/base/assert.ts';
 import { fail, type Result } from '../../src/base/result.ts';
@@ -232,6 +233,8 @@ export async function openTab(
     settled,
     builder: () => must(builder(), 'the builder'),
     click: (id: ActionButtonVerbId) => clickButton(controller, id),
+    /** The page's `window.raftide`. */
+    script: createApi(page, Promise.resolve(true), opener),
     undo: () => controller.undo(),
     redo: () => controller.redo(),
     /** Returns the address once the page has stopped writing it. */
