@@ -24,8 +24,8 @@ freshTest('A store dies shows the crash, and what it cost', { tag: '@quick' }, a
   await pause(page);
   await seek(page, '3.01s');
   await expect(caption(page)).toHaveText('Follow one write to the downstream cluster.');
-  await expect(page.getByText(/^put “ok…” at ts 2,564 · \d+$/)).toBeVisible();
-  await expect(page.locator('.stage-clock')).toHaveText([/^2,\d{3} ms · \d+$/, /·/, /·/]);
+  await expect(page.getByText(/^put “ok…” at ts 2,564#\d+$/)).toBeVisible();
+  await expect(page.locator('.stage-clock')).toHaveText([/^2,\d{3}#\d+$/, /#/, /#/]);
   await expect(page.locator('[data-messages]')).not.toHaveAttribute('data-messages', '0');
   await seek(page, '4.6s');
   await expect(caption(page)).toContainText('Store 3 has crashed. Regions 3 and 6 have no leader');

@@ -91,9 +91,7 @@ test('a story skips its quiet stretch, steps back and on, and ends with its resu
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
   const result = page.getByRole('complementary', { name: 'Result' });
-  await expect(result).toContainText(
-    /got timestamps 2,998\s·\s0 and then 2,998\s·\s1; all \d+ applicable checks/,
-  );
+  await expect(result).toContainText(/got timestamps 2,998#0 and then 2,998#1; all \d+ applicable checks/);
   await result.getByRole('button', { name: /^Next: / }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText('(HLC): a split');
   await page.goto('./#/a-store-dies?t=10s&look=story');

@@ -9,7 +9,7 @@ test('a click on a Region offers its actions, and the key of a split is drawn', 
   await thing(page, /^Region 2, keys/).click();
   await expect(bar.getByRole('button')).toContainText(['Split', 'Merge', 'Transfer leader', 'Split at key']);
   await expect(inspector(page)).toContainText('idle PD schedulers');
-  await expect(inspector(page)).toContainText(/resolved ts\d,\d{3} · \d/);
+  await expect(inspector(page)).toContainText(/resolved ts\d,\d{3}#\d/);
   await bar.getByRole('button', { name: 'Split at key' }).click();
   await page.getByRole('dialog').getByRole('textbox').first().fill('hat');
   await page.keyboard.press('Enter');

@@ -240,7 +240,7 @@ const folders = [...listed, ...plainServers];
 const crossLayerTests = {
   path: 'tests/',
   may: ['src/'],
-  packages: ['sql.js', 'ajv', 'comlink', 'react', 'react-dom/server'],
+  packages: ['sql.js', 'ajv', 'comlink', 'react', 'react-dom/server', 'vite'],
 };
 
 /** What a test may import on top of what its folder may: shared benches, the helpers directly in `tests/`, and the oracles to judge by. */

@@ -1,7 +1,7 @@
 import { fail, ok, type Result } from '../base/result.ts';
 import { investigate } from '../engine/postmortem/index.ts';
 import { describe } from '../model/describe.ts';
-import { NUMBERED_ZONE } from '../model/log.ts';
+import { nameWordsEn } from '../model/names.ts';
 import type { Outcome } from '../model/outcome.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
@@ -49,17 +49,16 @@ export function englishWriteUp(plan: WriteUpPlan): Result<{ text: string; outcom
   });
 }
 
-export function englishFor({ title, cluster }: ScenarioDoc): WriteUpLanguage {
+export function englishFor({ title }: ScenarioDoc): WriteUpLanguage {
   return {
     tag: 'en',
     title,
     words: writeUpWordsEn,
     tries: triesWordsEn,
     trackLabels: ENGLISH_TRACK_LABELS,
-    tell: (statement) => formatStatement(statement, english),
+    nameWords: nameWordsEn,
+    tell: (statement, names) => formatStatement(statement, english, names),
     tellEvent: describe,
     describeRule: (id) => RULES.find((rule) => rule.id === id)?.words ?? '',
-    nameOfZone: (id) =>
-      cluster.azs.find((zone) => zone.id === id)?.name.replace(NUMBERED_ZONE, 'AZ $1') ?? id,
   };
 }

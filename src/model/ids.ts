@@ -21,6 +21,10 @@ export type PeerId = number;
 export type StoreId = (number & StoreBrand) | LiteralId | 101 | 102 | 103;
 /** The name of a simulated process, which can crash: `store-1`, `pd-1`, `etcd-1`, `capture-a`, `client-1`, `r-store-101`, `r-pd-1`. */
 export type ProcessId = string;
+/** Several processes in one parameter of a message, separated by `, `. */
+export type ProcessList = string;
+/** One end of a network link: a process, or all processes of a zone, written as `az:az-1`. */
+export type LinkEnd = string;
 export type ChangefeedId = string;
 /** Identity of one incarnation of a capture: each start gets a fresh one. */
 export type CaptureId = string;

@@ -43,14 +43,21 @@ export function isTtlExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
   return physicalMs(startTs) + ttlMs < physicalMs(nowTs);
 }
 
-/** Formats a timestamp as the engine and the command line write it: `12,480 ms, logical 7`. */
+/** Formats a timestamp in its full form, with both parts labeled: `12,480 ms, logical 7`. Scripts rely on this text. */
 export function formatTs(ts: Ts): string {
-  if (ts === TS_ZERO) return '—';
-  if (ts === TS_MAX) return '∞';
-  return `${formatCount(physicalMs(ts))} ms, logical ${logicalOf(ts)}`;
+  return joinTsParts(ts, ' ms, logical ');
 }
 
-/** Shortens the timestamps in a text to the page's form, `12,480 · 7`, because the cluster drawing has no room for the labels. */
-export function shortenTimestampsInText(text: string): string {
-  return text.replaceAll(/(?<=\d) ms, logical (?=\d)/g, ' · ');
+/**
+ * Formats a timestamp in its short form, for diagrams and the page's sentences: `12,480#7`. A dot between the parts would read as a decimal
+ * point, and a space would let the timestamp wrap.
+ */
+export function formatShortTs(ts: Ts): string {
+  return joinTsParts(ts, '#');
+}
+
+export function joinTsParts(ts: Ts, separator: string): string {
+  if (ts === TS_ZERO) return '—';
+  if (ts === TS_MAX) return '∞';
+  return `${formatCount(physicalMs(ts))}${separator}${logicalOf(ts)}`;
 }

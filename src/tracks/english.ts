@@ -1,4 +1,4 @@
-import { withDisplayNames } from '../model/log.ts';
+import { displayNames, nameWordsEn } from '../model/names.ts';
 import { english } from '../model/words/index.ts';
 import { eventLogLinesEn } from '../model/words/log/index.ts';
 import { formatLogLine } from '../model/words/log/lines.ts';
@@ -6,11 +6,13 @@ import { formatStatement } from '../model/words/statement.ts';
 import { ENGLISH_TRACK_LABELS } from './labels.ts';
 import type { TrackWords } from './labels.ts';
 
+const NAMES = displayNames({ azs: [] }, nameWordsEn);
+
 /** The Timeline's words outside the page. */
 export const ENGLISH_TRACK_WORDS: TrackWords = {
   labels: ENGLISH_TRACK_LABELS,
   say: (statement) =>
-    typeof statement === 'string' ? statement : withDisplayNames(formatStatement(statement, english)),
-  event: (event) => withDisplayNames(formatLogLine(event, eventLogLinesEn, english)),
+    typeof statement === 'string' ? statement : formatStatement(statement, english, NAMES),
+  event: (event) => formatLogLine(event, eventLogLinesEn, english, NAMES),
   zone: ({ name }) => name,
 };

@@ -1,8 +1,8 @@
 import type { ZoneId } from '../model/ids.ts';
+import { briefProcessName } from '../model/names.ts';
 import type { TimeRange } from '../model/range.ts';
 import { hasClockChanges, isTroubled } from '../model/tracks.ts';
 import type { ServerState, ServerTrack, TrackId, Tracks } from '../model/tracks.ts';
-import { withDisplayNames } from '../model/log.ts';
 import { capitalized } from '../model/words/capitalized.ts';
 import { CLOCK_PX, drawClock, offsetAt } from './clock-lane.ts';
 import { PAINTS, storeColorOf } from './colors.ts';
@@ -93,7 +93,7 @@ function serverRow(server: ServerTrack, tracks: Tracks, range: TimeRange, words:
   const hasClockLane = hasClockChanges(server);
   const clockPx = hasClockLane ? CLOCK_PX : 0;
   const zone = zoneNameOf(az, tracks, words);
-  const name = store === 0 ? withDisplayNames(process) : words.labels.store(store);
+  const name = store === 0 ? briefProcessName(process) : words.labels.store(store);
   const color = store !== 0 && cluster === 'upstream' ? storeColorOf(tracks, store).color : null;
   // PD's members are listed only if one is disturbed, and the healthy ones then show whether it has a majority.
   const isInvolved = server.kind === 'pd' || states.some(isTroubled);

@@ -9,11 +9,11 @@ import { performClickedAction } from '../engine/free-play.ts';
 import { PairedRunComparison } from '../engine/outcome/comparison.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import { finished, unfinished, type Slice } from '../jobs/until-done.ts';
+import { displayNames, nameWordsEn } from '../model/names.ts';
 import type { UserActionOptions } from '../model/user-action-options.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
-import { withDisplayNames } from '../model/log.ts';
 import type { Effect } from '../model/outcome.ts';
 import type { TimeAxisMark } from '../model/series.ts';
 import type {
@@ -25,7 +25,6 @@ import type {
 } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import { shortenTimestampsInText } from '../model/ts.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 import { headlessEndTime } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
@@ -388,8 +387,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       import('./log-lines.ts'),
     ]);
     // A search of the log matches both a line's raw text and its text with the page's display names and short timestamps.
-    const inBothNames = (event: TraceEvent) =>
-      `${describe(event)}\n${shortenTimestampsInText(withDisplayNames(describe(event)))}`;
+    const names = displayNames(this.engine.doc, nameWordsEn);
+    const inBothNames = (event: TraceEvent) => `${describe(event)}\n${describe(event, names)}`;
     const search = (traceFilter: TraceFilter) => this.engine.search(traceFilter, inBothNames);
     const log = (isFolded ? notableLines : allLogLines)(search, filter);
     return {

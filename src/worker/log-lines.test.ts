@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { engineOf, storyOf } from '../engine/testing.ts';
 import { TraceStore } from '../engine/history/trace-store.ts';
 import { parseTestTrace } from '../model/fork-testing.ts';
-import { withDisplayNames } from '../model/log.ts';
 import { allLogLines, foldRepeats, notableLines } from './log-lines.ts';
 
 const engine = engineOf(storyOf('a-store-dies'));
@@ -48,13 +47,6 @@ test('a deadlock names its transactions, the one that fails first', () => {
   bank.seek(2_600_000);
   const { lines } = notableLines(bank.trace.bind(bank), { ...filter, before: 2_600_000 });
   expect(lines.flatMap(({ txnNames }) => txnNames ?? [])).toEqual(['west', 'east']);
-});
-
-test('processes get the names of the stage, but not inside a command or another id', () => {
-  expect(withDisplayNames('store-3 to capture-b#1, capture-a#2')).toBe('store 3 to capture B, capture A #2');
-  expect(withDisplayNames('process=store-3 r-store-101 capture-owner')).toBe(
-    'process=store-3 store 101 capture-owner',
-  );
 });
 
 test('an event without a line of its own matters, and belongs to its area', () => {

@@ -8,9 +8,9 @@ import { changedScenario, deliveryStateById } from '../../src/engine/outcome/tes
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { totalDurationOf } from '../../src/model/waterfall.ts';
-import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
+import { tell, namesOf } from '../../src/ui/strings/index.ts';
 import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-text.ts';
 
 const S = US_PER_S;
@@ -77,7 +77,7 @@ test('a lost majority names both failures, in the sentence, the bar and the wate
   expect(stripMarkup(describeCurrentWait(frame) ?? '')).toBe(
     `Writes are unavailable. Every Region has lost quorum: ${both}.`,
   );
-  expect(describeCause(must(deliveryStateById(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(
+  expect(tell(must(deliveryStateById(frame.outcome, 'cf-1').cause, 'a cause').says, namesOf(frame))).toBe(
     both,
   );
   const waterfall = must(core.lagWaterfall({ id: 'cf-1', at: core.at }), 'a waterfall');

@@ -2,11 +2,11 @@ import { blocksUntilUserActs, rootCausesOf, currentWaitsOf } from '../../src/mod
 import type { Cause, WaiterWithCause } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { TimerPreset } from '../../src/model/timers.ts';
-import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { resultLabel } from '../../src/ui/state/outcome-labels.ts';
 import { lineToRootCause } from '../../src/ui/causes/root-cause-line.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
+import { tell, namesOf } from '../../src/ui/strings/index.ts';
 import type { Injection } from './cases.ts';
 import { SCHEDULES } from './play.ts';
 
@@ -134,10 +134,10 @@ function misprinted(frame: Frame): string[] {
     ({ says, end }) =>
       end !== 'step' &&
       causes.some((other) => other.end === end && String(other.says) !== String(says)) &&
-      sentence.includes(` ${describeCause([`end.${end}`], frame)}.`),
+      sentence.includes(` ${tell([`end.${end}`], namesOf(frame))}.`),
   );
   const isWhole =
-    (isJoined || causes.some(({ says }) => sentence.includes(` ${describeCause(says, frame)}.`))) &&
+    (isJoined || causes.some(({ says }) => sentence.includes(` ${tell(says, namesOf(frame))}.`))) &&
     !/undefined|(cause|end|via)\.\w/.test(sentence);
   // The steps of a recovery pass too quickly to be read. A harm must be told.
   const isRightlySilent = sentence === '' && !causes.some(isBlame);

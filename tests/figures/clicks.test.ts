@@ -21,7 +21,7 @@ import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-labels.ts';
-import { say, loadLanguage } from '../../src/ui/strings/index.ts';
+import { say, loadLanguage, namesOf } from '../../src/ui/strings/index.ts';
 import { replicationRoutePictureAt } from '../../src/ui/subjects/replication-route.ts';
 import { tellerOf } from '../narration/teller.ts';
 import { cellsOf } from '../stories/cells.ts';
@@ -189,7 +189,9 @@ test('a disaster’s moment does not read as its loss, and a baseline says that 
       comparisonSideName(side, 'short'),
     ),
   ).toEqual(['flashback', 'undo, no log']);
-  expect(own.frame.caveats.map(caveatTitle).join()).toMatch(/· at 5\.780\ss/);
+  expect(own.frame.caveats.map((each) => caveatTitle(each, namesOf(own.frame))).join()).toMatch(
+    /· at 5\.780\ss/,
+  );
 });
 
 test.each(['en', 'zh'] as const)(

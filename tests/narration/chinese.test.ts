@@ -7,6 +7,7 @@ import { createEngine } from '../../src/engine/index.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { RELEASED_DIGESTS, VERSION } from '../../src/model/release.ts';
 import { formatInspection } from '../../src/model/words/format-inspection.ts';
+import type { MessageTexts } from '../../src/model/words/statement.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
 import {
@@ -15,6 +16,7 @@ import {
   eventLogText,
   translateRule,
   translateStory,
+  namesOf,
 } from '../../src/ui/strings/index.ts';
 import { fidelityNotes } from '../../src/ui/strings/zh/page/fidelity.ts';
 import { engineZh } from '../../src/ui/strings/zh/index.ts';
@@ -99,7 +101,7 @@ describe('Chinese', () => {
   });
 
   it('says every sentence of the engine, but for those of names and values alone', () => {
-    const said = Object.entries<string | ((...about: never[]) => string)>(engineZh);
+    const said = Object.entries<MessageTexts[string]>(engineZh);
     expect(said.length).toBeGreaterThan(250);
     expect(said.filter(([, words]) => !CHINESE.test(words.toString())).map(([id]) => id)).toEqual([
       ...['held.span', 'held.capture', 'cause.view-stopped', 'wait.for', 'wait.because'],
@@ -108,7 +110,8 @@ describe('Chinese', () => {
       ...['failure.error', 'failure.epoch-not-match', 'failure.server-is-busy'],
       ...['busy.timestamps-used-up', 'busy.no-timestamps'],
       ...['answer.failed', 'answer.all-read', 'row.pair', 'row.key'],
-      ...['inspect.label', 'inspect.verbatim', 'inspect.role', 'inspect.from-leader'],
+      ...['inspect.label', 'inspect.verbatim', 'inspect.ts', 'inspect.ts-and-age', 'inspect.process-name'],
+      ...['inspect.zone-name', 'inspect.peer-name', 'inspect.route', 'inspect.role', 'inspect.from-leader'],
     ]);
   });
 
@@ -126,7 +129,7 @@ describe('Chinese', () => {
       engine.observe({
         onRecord: ({ event }) => {
           all++;
-          const line = eventLogText(event);
+          const line = eventLogText(event, namesOf(scenario));
           if (line.includes(UNTRANSLATED)) return;
           if (SENTENCE.test(line) || !CHINESE.test(line)) english.set(event.kind, line);
         },

@@ -173,7 +173,7 @@ describe('a visitor who leaves the script', () => {
 
   it('is told why an action was refused, and what a read got', () => {
     expect(visit(SCENARIO, [3, 'restart process=store-1'])(3.1).plain).toMatch(
-      /^The last action was rejected: .*store-1/,
+      /^The last action was rejected: .*store 1/,
     );
     expect(visit(SCENARIO, [3, 'put key=g value=hello'], [6, 'get key=g'])(6.1).plain).toMatch(
       /^You sent “get.*Result: .*hello/,

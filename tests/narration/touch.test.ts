@@ -39,7 +39,7 @@ test('a write is followed to the checkpoint, and its answer has the stage’s fo
   expect(stepsAt(4, PUT)).toEqual(WAY);
   expect(stepsAt(4, '2.1s delete key=mango')).toEqual(WAY);
   expect(narrateRun(runOf(4, PUT), STORY).plain).toMatch(
-    /Response: OK, at ts \d,\d{3} · \d+\. It was replicated after/,
+    /Response: OK, at ts \d,\d{3}#\d+\. It was replicated after/,
   );
 });
 

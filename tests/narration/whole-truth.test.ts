@@ -17,7 +17,7 @@ import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { withAndWithoutActionRows } from '../../src/ui/narration/with-and-without-table.ts';
 import { readClientsAt, staleReadsLeftUs } from '../../src/ui/reads/readers.ts';
 import { targetBarWords } from '../../src/ui/stage/target-bar-words.ts';
-import { tell } from '../../src/ui/strings/index.ts';
+import { tell, namesOf } from '../../src/ui/strings/index.ts';
 import { commitHistoriesPictureAt } from '../../src/ui/subjects/histories.ts';
 import { openTab } from '../page/tab.ts';
 import { actionButtonVerbsByPlace, isRegionChanging } from '../../src/ui/actions/action-button-verbs.ts';
@@ -162,7 +162,7 @@ test('a link from a process to itself is refused, and a share of lost messages i
       'store-1',
     ]);
   expect(engine.impossible(actionOf('fault id=f fault=cut-link from=az:az-1 to=az:az-1'))).toBeNull();
-  expect(tell(['fault.link-lossy', 'store-1', 'store-2', 'both', 5_000])).toContain('0.5%');
+  expect(tell(['fault.link-lossy', 'store-1', 'store-2', 'both', 5_000], namesOf(null))).toContain('0.5%');
 });
 
 test('a rule counts as switched off also if only its story had it on', () => {

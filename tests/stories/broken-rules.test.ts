@@ -155,7 +155,7 @@ test('a stale leader is told from the cut to the checkpoint, with the two timest
     'store-1 cdc.resolved',
     'capture-a changefeed.checkpoint',
   ]);
-  expect(misorderedValuesIn(fork)?.join()).toMatch(/^3,298 · 202,3,498 · 1$/);
+  expect(misorderedValuesIn(fork)?.join()).toMatch(/^3,298#202,3,498#1$/);
   expect(describeFailureFork(fork, both).later).toContain('48 keys differ');
 });
 

@@ -224,7 +224,7 @@ test('the title names the fault that matters, and an alert is named with its tim
   const report = reportOf(views);
   expect(report).toMatch(/^# Postmortem: .*materialized views.* stalled \(mv-meta hung/);
   expect(sectionOf(report, 'Summary')).toMatch(
-    /after the last advance at T−.*Root cause: mv-compute-1 and mv-compute-2 were down.* Then mv-meta hung/s,
+    /after the last advance at T−.*Root cause: Node 1 of “mv” and node 2 of “mv” were down.* Then mv-meta hung/s,
   );
   expect(report).not.toMatch(/No automatic failover|mv: /);
   expect(sectionOf(reportOf(storyOf('alerts-fire')), 'Detection')).toMatch(

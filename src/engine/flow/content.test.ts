@@ -105,7 +105,7 @@ test('the facts of a message are its Regions, its term, and its first timestamp 
   expect(Object.fromEntries(content('some.other', fields).facts)).toEqual({
     region: '2, 4',
     term: '6',
-    ts: '9 · 1',
+    ts: '9#1',
     key: 'a',
   });
 });
@@ -137,7 +137,7 @@ describe('a Raft message', () => {
       term: '1',
       index: '12',
       commit: '9',
-      ts: '2 · 0',
+      ts: '2#0',
     });
   });
 

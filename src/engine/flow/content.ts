@@ -1,5 +1,5 @@
 import type { MessageContent, MessageFieldName } from '../../model/flow.ts';
-import { formatTs, type Ts, shortenTimestampsInText } from '../../model/ts.ts';
+import { type Ts, formatShortTs } from '../../model/ts.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
@@ -158,9 +158,7 @@ export function summarizeRaftMessage(message: RaftMessage, region: readonly numb
 }
 
 function stampsIn(values: readonly unknown[]): string[] {
-  return values.flatMap((ts) =>
-    typeof ts === 'number' && ts > 0 ? shortenTimestampsInText(formatTs(ts as Ts)) : [],
-  );
+  return values.flatMap((ts) => (typeof ts === 'number' && ts > 0 ? formatShortTs(ts as Ts) : []));
 }
 
 function raftGistOf({ type, reject, entries }: RaftMessage): Gist {

@@ -10,7 +10,6 @@ import type {
 import type { TextOrStatement, Statement } from '../../model/words/index.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { formatDuration } from '../../model/time.ts';
-import { formatTs } from '../../model/ts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { PeerDetail } from '../../systems/tikv/index.ts';
 import { safeTsFacts } from '../reads/index.ts';
@@ -80,7 +79,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
     inspectorFact(
       'raft',
       'follows',
-      peerRow.lead === 0 ? inspectorLabel('nobody') : `peer ${peerRow.lead}`,
+      peerRow.lead === 0 ? inspectorLabel('nobody') : ['inspect.peer-name', peerRow.lead],
       'leader',
     ),
     inspectorFact('log', 'lastIndex', peerRow.last),
@@ -274,9 +273,9 @@ function regionFacts(row: RegionRow): InspectionFact[] {
     inspectorFact('data', 'bytes', row.bytes),
     inspectorFact('data', 'writesPerSecond', row.writeQps),
     inspectorFact('data', 'readsPerSecond', row.readQps),
-    inspectorFact('tide', 'largestAppliedTs', formatTs(row.maxTs), 'Ts'),
-    inspectorFact('tide', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
-    inspectorFact('tide', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
+    inspectorFact('tide', 'largestAppliedTs', ['inspect.ts', row.maxTs], 'Ts'),
+    inspectorFact('tide', 'resolvedTs', ['inspect.ts', row.resolvedTs], 'resolved ts'),
+    inspectorFact('tide', 'checkpoint', ['inspect.ts', row.checkpointTs], 'checkpointTs'),
     inspectorFact('tide', 'locks', row.inFlightTotal, 'memory lock'),
   ];
   if (row.cause !== undefined) facts.push(inspectorFact('tide', 'heldBy', row.cause.says, 'resolved ts'));
@@ -286,7 +285,7 @@ function regionFacts(row: RegionRow): InspectionFact[] {
       inspectorFact(
         group,
         untranslatedText(key),
-        ['inspect.lock', formatTs(ts), formatDuration(sinceUs)],
+        ['inspect.lock', ['inspect.ts', ts], formatDuration(sinceUs)],
         term,
       ),
     );

@@ -4,7 +4,7 @@ import type { InspectionFact } from '../../model/inspection.ts';
 import type { TextOrStatement, Statement } from '../../model/words/index.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { decodeRow, isEncodedRow, readableValue, storedColumns } from '../../model/table-row.ts';
-import { formatTs, TS_MAX } from '../../model/ts.ts';
+import { TS_MAX } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
 import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
@@ -32,7 +32,7 @@ export function cdcRowFacts(
       inspectorFact('rows', untranslatedText(key), [
         'inspect.value-at',
         valueWords(key, value),
-        formatTs(ts),
+        ['inspect.ts', ts],
       ]),
     );
   for (const row of txns.slice(0, SHOWN_MAX)) facts.push(...txnFacts(row, catalogue));
@@ -46,9 +46,10 @@ function txnFacts(
   catalogue: Catalogue,
 ): InspectionFact[] {
   const groupTitle: Statement = ['inspect.phase-of', phase, key];
-  const facts = [inspectorFact(groupTitle, 'startTs', formatTs(startTs), 'start ts')];
+  const facts = [inspectorFact(groupTitle, 'startTs', ['inspect.ts', startTs], 'start ts')];
   if (phase === 'rollback') return facts;
-  if (phase !== 'prewrite') facts.push(inspectorFact(groupTitle, 'commitTs', formatTs(commitTs), 'start ts'));
+  if (phase !== 'prewrite')
+    facts.push(inspectorFact(groupTitle, 'commitTs', ['inspect.ts', commitTs], 'start ts'));
   if (phase === 'commit') return facts;
   facts.push(
     inspectorFact(groupTitle, 'value', valueWords(key, value)),
@@ -81,12 +82,12 @@ function mountingFacts(
   const table = tableAt(catalogue, id, ts);
   if (table === null)
     return [bytes, inspectorFact(group, 'schema', ['inspect.no-schema', last.name, id], 'mounter')];
-  const changedTsText = table.changedTs === undefined ? null : formatTs(table.changedTs);
+  const changedAt = table.changedTs === undefined ? null : (['inspect.ts', table.changedTs] as const);
   const storedCells = storedColumns(value);
   const cells = decodeRow(table, value);
   return [
     bytes,
-    inspectorFact(group, 'schema', ['inspect.schema', table.name, id, changedTsText], 'mounter'),
+    inspectorFact(group, 'schema', ['inspect.schema', table.name, id, changedAt], 'mounter'),
     ...table.columns.map((column, i) => {
       const cell = String(cells[i] ?? 'NULL');
       return inspectorFact(

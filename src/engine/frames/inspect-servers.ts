@@ -1,7 +1,7 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { InspectionFact } from '../../model/inspection.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
-import { formatTs, TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO } from '../../model/ts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { readerFacts } from '../reads/index.ts';
@@ -30,7 +30,7 @@ export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
   const row = pdOf(world, process.id).status();
   return [
     inspectorFact('tso', 'leader', yesOrNo(row.leader), 'leader'),
-    inspectorFact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
+    inspectorFact('tso', 'lastGranted', ['inspect.ts', row.tso], 'TSO'),
     inspectorFact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
     ...embeddedEtcdFacts(process, world),
     ...gcFacts(process, world),
@@ -55,7 +55,7 @@ export function gcFacts(process: Process, world: World): InspectionFact[] {
     inspectorFact(
       'gc',
       'gcSafePoint',
-      safePoint === TS_ZERO ? inspectorLabel('noneYet') : formatTs(safePoint),
+      safePoint === TS_ZERO ? inspectorLabel('noneYet') : ['inspect.ts', safePoint],
       'safe point',
     ),
     inspectorFact('gc', 'gcLifeTime', formatDuration(lifeTimeUs)),
@@ -63,7 +63,7 @@ export function gcFacts(process: Process, world: World): InspectionFact[] {
       inspectorFact(
         'serviceSafePoints',
         untranslatedText(service),
-        ts === TS_ZERO ? inspectorLabel('keepsAll') : formatTs(ts),
+        ts === TS_ZERO ? inspectorLabel('keepsAll') : ['inspect.ts', ts],
         'safe point',
       ),
     ),
@@ -77,7 +77,12 @@ export function etcdFacts(_: Process, { world }: Run): InspectionFact[] {
     : [
         inspectorFact('etcd', 'revision', row.revision),
         inspectorFact('etcd', 'leases', row.leases, 'lease'),
-        inspectorFact('election', 'owner', row.owner ?? inspectorLabel('nobody'), 'owner'),
+        inspectorFact(
+          'election',
+          'owner',
+          row.owner === null ? inspectorLabel('nobody') : ['inspect.process-name', row.owner],
+          'owner',
+        ),
         inspectorFact('election', 'leaseLeft', formatDuration(row.ownerLeaseLeftUs), 'lease'),
       ];
 }
@@ -105,7 +110,9 @@ export function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
   if (kind === 'stream-frontend')
     return [inspectorFact('process', 'statement', row.running || inspectorLabel('none'))];
   if (kind === 'stream-meta')
-    return row.views.map(({ name, process }) => inspectorFact('views', untranslatedText(name), process));
+    return row.views.map(({ name, process }) =>
+      inspectorFact('views', untranslatedText(name), ['inspect.process-name', process]),
+    );
   return row.views
     .filter(({ process }) => process === id)
     .map(({ name, sql }) => inspectorFact('views', untranslatedText(name), sql));
@@ -127,12 +134,12 @@ export function captureFacts(process: Process, run: Run): InspectionFact[] {
     inspectorFact(
       'capture',
       'identity',
-      capture.capture === '' ? inspectorLabel('notRegistered') : capture.capture,
+      capture.capture === '' ? inspectorLabel('notRegistered') : ['inspect.process-name', capture.capture],
       'capture',
     ),
     inspectorFact('capture', 'owner', yesOrNo(capture.owner), 'owner'),
     inspectorFact('capture', 'sorterRows', capture.sorterDepth, 'sorter'),
-    inspectorFact('capture', 'sorterGate', formatTs(capture.gateTs), 'resolved ts'),
+    inspectorFact('capture', 'sorterGate', ['inspect.ts', capture.gateTs], 'resolved ts'),
     inspectorFact('capture', 'sinkInFlight', capture.sinkInFlight, 'sink'),
     inspectorFact('capture', 'rowsPerSecond', capture.eventsPerS),
   ];
@@ -149,8 +156,8 @@ export function captureFacts(process: Process, run: Run): InspectionFact[] {
         ['inspect.part-of', span.regionsInitialized, span.regions],
         'INITIALIZED',
       ),
-      inspectorFact(groupTitle, 'resolvedTs', formatTs(span.resolvedTs), 'resolved ts'),
-      inspectorFact(groupTitle, 'checkpoint', formatTs(span.checkpointTs), 'checkpointTs'),
+      inspectorFact(groupTitle, 'resolvedTs', ['inspect.ts', span.resolvedTs], 'resolved ts'),
+      inspectorFact(groupTitle, 'checkpoint', ['inspect.ts', span.checkpointTs], 'checkpointTs'),
     );
   }
   return facts;

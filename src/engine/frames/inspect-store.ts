@@ -2,7 +2,7 @@ import type { InspectionFact, OfferedAction } from '../../model/inspection.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { formatDuration } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
-import { formatTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
@@ -23,7 +23,7 @@ export function storeFacts(process: Process, run: Run): InspectionFact[] {
     inspectorFact('store', 'diskQueue', store.raftLogQueue),
     inspectorFact('store', 'applyQueue', store.applyQueue, 'applied'),
     inspectorFact('store', 'cdcQueue', store.cdcQueue, 'endpoint'),
-    inspectorFact('timestamps', 'next', formatTs(store.clockTs), 'causal timestamp'),
+    inspectorFact('timestamps', 'next', ['inspect.ts', store.clockTs], 'causal timestamp'),
     inspectorFact('timestamps', 'behindPd', behind(store.clockTs, run), 'causal timestamp'),
     inspectorFact('timestamps', 'leftInTheCache', store.tsCached, 'CausalTsProvider'),
     inspectorFact(

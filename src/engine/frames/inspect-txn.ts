@@ -1,5 +1,4 @@
 import type { Inspection, OfferedAction } from '../../model/inspection.ts';
-import { formatTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
 import type { NamedTxnReport, OpenTxn } from '../../model/txn.ts';
@@ -19,16 +18,20 @@ export function inspectTxn(id: string, named: readonly NamedTxnReport[], run: Ru
   const heldLocks = locks.filter((lock) => lock.startTs === startTs);
   const isAbandoned = openTxn === undefined && heldLocks.length > 0 && namedTxn?.state !== 'committed';
   const state = ['inspect.txn-state', isAbandoned ? 'abandoned' : (namedTxn?.state ?? 'open')] as const;
-  const titleOf = (ts: Ts): string => named.find((each) => each.startTs === ts)?.id ?? formatTs(ts);
+  const titleOf = (ts: Ts) => named.find((each) => each.startTs === ts)?.id ?? (['inspect.ts', ts] as const);
   const commitTs = namedTxn?.commitTs ?? null;
   return {
     ref: `txn:${id}`,
-    title: `Transaction ${titleOf(startTs)}`,
+    title: ['inspect.transaction', titleOf(startTs)],
     subtitle: state,
     facts: [
-      inspectorFact('transaction', 'client', openTxn?.client ?? inspectorLabel('none')),
-      inspectorFact('transaction', 'startTs', formatTs(startTs)),
-      ...(commitTs === null ? [] : [inspectorFact('transaction', 'commitTs', formatTs(commitTs))]),
+      inspectorFact(
+        'transaction',
+        'client',
+        openTxn === undefined ? inspectorLabel('none') : ['inspect.process-name', openTxn.client],
+      ),
+      inspectorFact('transaction', 'startTs', ['inspect.ts', startTs]),
+      ...(commitTs === null ? [] : [inspectorFact('transaction', 'commitTs', ['inspect.ts', commitTs])]),
       ...heldLocks.map(({ firstKey, lastKey, count, kind, store }) =>
         inspectorFact('locks', untranslatedText(count === 1 ? firstKey : `${firstKey} … ${lastKey}`), [
           'inspect.txn-lock',

@@ -3,7 +3,6 @@ import type { EntityRef, Inspection, InspectionFact } from '../../model/inspecti
 import type { TextOrStatement } from '../../model/words/index.ts';
 import { stopsGracefully } from '../../model/servers.ts';
 import { formatDuration, formatTimeToUs } from '../../model/time.ts';
-import { formatTs } from '../../model/ts.ts';
 import { nameOfSpan, tablesAt } from '../../model/catalogue.ts';
 import { changefeedLagCause } from '../causes/changefeed.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
@@ -69,7 +68,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
   const { health, zone, incarnation, kind, cluster } = process;
   const facts: InspectionFact[] = [
     inspectorFact('process', 'health', inspectorLabel(health)),
-    inspectorFact('process', 'zone', zone),
+    inspectorFact('process', 'zone', ['inspect.zone-name', zone]),
     inspectorFact('process', 'starts', incarnation),
     inspectorFact('process', 'wallClock', offset(world.wallOffsetUs(process)), 'clock skew'),
   ];
@@ -98,7 +97,7 @@ function inspectProcess(id: string, ref: EntityRef, run: Run): Inspection | null
     actions.push(buildOfferedAction('make the owner resign', { do: 'resignOwner' }, run));
   return {
     ref,
-    title: store === null ? id : `Store ${store}`,
+    title: store === null ? ['inspect.process-name', id] : `Store ${store}`,
     subtitle: ['inspect.process', kind, cluster, inspectorLabel(health)],
     facts,
     log: null,
@@ -120,9 +119,9 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
     inspectorFact('changefeed', 'state', state),
-    inspectorFact('changefeed', 'checkpoint', formatTs(row.checkpointTs), 'checkpointTs'),
+    inspectorFact('changefeed', 'checkpoint', ['inspect.ts', row.checkpointTs], 'checkpointTs'),
     inspectorFact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
-    inspectorFact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
+    inspectorFact('changefeed', 'resolvedTs', ['inspect.ts', row.resolvedTs], 'resolved ts'),
     inspectorFact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
     ...gcFacts(run.world.process(row.copiesBack === true ? RECOVERY_PD : pdLeader(run.world)), run.world),
     ...(ruleOn(rules, R_GC_SAFEPOINT)
@@ -135,7 +134,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
       inspectorFact(
         'spans',
         untranslatedText(nameOfSpan(catalogue, span) ?? span),
-        ['inspect.span', spanState, primary, formatTs(checkpointTs)],
+        ['inspect.span', spanState, primary, ['inspect.ts', checkpointTs]],
         'span',
       ),
     ),
@@ -165,7 +164,7 @@ function inspectTable(name: string, run: Run): Inspection | null {
   return {
     ref: `table:${name}`,
     title: name,
-    subtitle: ['inspect.schema', name, id, changedTs === undefined ? null : formatTs(changedTs)],
+    subtitle: ['inspect.schema', name, id, changedTs === undefined ? null : ['inspect.ts', changedTs]],
     facts: [
       ...tableDefinitionFacts(inspectorLabel('upstream'), {
         name,
@@ -216,7 +215,7 @@ function inspectMessage(id: number, run: Run): Inspection | null {
       messageLabelOf(message)
         .replace(/^\w+\./, '')
         .replaceAll('-', ' '),
-    subtitle: `${from} → ${to}`,
+    subtitle: ['inspect.route', from, to],
     facts,
     log: null,
     actions: [],

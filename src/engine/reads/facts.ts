@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { InspectionFact } from '../../model/inspection.ts';
 import { readClientProcess } from '../../model/reads.ts';
 import { formatDuration, US_PER_MS } from '../../model/time.ts';
-import { formatTs, TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO } from '../../model/ts.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import { readClientWaitCause } from '../causes/clients.ts';
@@ -26,7 +26,7 @@ export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): 
         untranslatedText(`store ${storeId}`),
         ts === TS_ZERO
           ? inspectorLabel('none')
-          : `${formatTs(ts)} (${formatDuration(Math.max(0, tsLagUs(nowUs, ts)))})`,
+          : ['inspect.ts-and-age', ts, formatDuration(Math.max(0, tsLagUs(nowUs, ts)))],
         'safe ts',
       ),
       ...(cause === null ? [] : [...cause.chain, cause.says]).map((step, i) =>

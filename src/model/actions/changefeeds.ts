@@ -182,11 +182,11 @@ export const changefeedActionWords: TranslationsFor<ChangefeedActionSentences> =
   'do.update-changefeed': (changefeed) => `update changefeed ${changefeed}`,
   'do.set-workers': (changefeed, count) => `set worker-count of changefeed ${changefeed} to ${count}`,
   'do.split-spans': (changefeed) => `re-split the spans of ${changefeed}`,
-  'do.move-span': (changefeed, key, to) =>
+  'do.move-span': (changefeed, key, to) => (n) =>
     key === ''
-      ? `move the first span of ${changefeed} to ${to}`
-      : `move the span of ${changefeed} that contains ${JSON.stringify(key)} to ${to}`,
-  'do.add-capture': (zone) => `add a capture in zone ${zone}`,
-  'do.add-named-capture': (process, zone) => `add ${process} in zone ${zone}`,
-  'do.drain-capture': (process) => `move all spans off ${process}`,
+      ? `move the first span of ${changefeed} to ${n.process(to)}`
+      : `move the span of ${changefeed} that contains ${JSON.stringify(key)} to ${n.process(to)}`,
+  'do.add-capture': (zone) => (n) => `add a capture in ${n.zone(zone)}`,
+  'do.add-named-capture': (process, zone) => (n) => `add ${n.process(process)} in ${n.zone(zone)}`,
+  'do.drain-capture': (process) => (n) => `move all spans off ${n.process(process)}`,
 };

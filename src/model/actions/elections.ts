@@ -29,5 +29,5 @@ export type ElectionActionSentences = {
 export const electionActionWords: TranslationsFor<ElectionActionSentences> = {
   'do.resign-owner': 'make the TiCDC owner resign',
   'do.resign-pd-leader': 'make the PD leader resign',
-  'do.resign-pd-member': (leader) => `make ${leader} resign as PD leader`,
+  'do.resign-pd-member': (leader) => (n) => `make ${n.process(leader)} resign as PD leader`,
 };

@@ -73,5 +73,6 @@ export const messageActionWords: TranslationsFor<MessageActionSentences> = {
   'do.duplicate-message': (message, laterUs) =>
     laterUs === 0 ? `duplicate ${message}` : `duplicate ${message}, ${formatDuration(laterUs)} later`,
   'message.number': (message) => `message ${message}`,
-  'message.on-its-way': (label, from, to) => `the message ${label} from ${from} to ${to}`,
+  'message.on-its-way': (label, from, to) => (n) =>
+    `the message ${label} from ${n.process(from)} to ${n.process(to)}`,
 };

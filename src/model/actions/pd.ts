@@ -1,4 +1,4 @@
-import type { RegionId, StoreId } from '../ids.ts';
+import type { RegionId, StoreId, ZoneId } from '../ids.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { PD_OPTIONS } from '../settings/pd-options.ts';
 import { PD_SCHEDULERS } from '../settings/pd.ts';
@@ -58,19 +58,19 @@ export const PD_ACTIONS = {
 
 export type PdActionSentences = {
   'do.remove-operator': [region: RegionId];
-  'do.label-store': [store: StoreId, zone: string];
+  'do.label-store': [store: StoreId, zone: ZoneId];
   'do.switch-scheduler': [name: string, state: 'on' | 'off'];
-  'do.place-leaders': [zone: string, where: 'in' | 'out' | 'any'];
+  'do.place-leaders': [zone: ZoneId, where: 'in' | 'out' | 'any'];
   'do.set-pd-option': [name: string, value: string];
 };
 
 export const pdActionWords: TranslationsFor<PdActionSentences> = {
-  'do.remove-operator': (region) => `remove the PD operator on Region ${region}`,
-  'do.label-store': (store, zone) => `label store ${store} with zone ${zone}`,
+  'do.remove-operator': (region) => (n) => `remove the PD operator on ${n.region(region)}`,
+  'do.label-store': (store, zone) => (n) => `label ${n.store(store)} with ${n.zone(zone)}`,
   'do.switch-scheduler': (name, state) => `${state === 'on' ? 'enable' : 'disable'} PD's ${name}`,
-  'do.place-leaders': (zone, where) =>
+  'do.place-leaders': (zone, where) => (n) =>
     where === 'any'
-      ? `remove the leader placement rule for zone ${zone}`
-      : `keep leaders ${where === 'in' ? 'in' : 'out of'} zone ${zone}`,
+      ? `remove the leader placement rule for ${n.zone(zone)}`
+      : `keep leaders ${where === 'in' ? 'in' : 'out of'} ${n.zone(zone)}`,
   'do.set-pd-option': (name, value) => `set PD's ${name} to ${value}`,
 };

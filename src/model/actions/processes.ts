@@ -74,11 +74,11 @@ export type ProcessActionSentences = {
 };
 
 export const processActionWords: TranslationsFor<ProcessActionSentences> = {
-  'do.kill': (process) => `kill ${process}`,
-  'do.terminate': (process) => `stop ${process} gracefully`,
-  'do.restart': (process) => `restart ${process}`,
-  'do.pause': (process) => `pause ${process}`,
-  'do.resume': (process) => `resume ${process}`,
-  'do.kill-zone': (zone) => `take zone ${zone} down`,
-  'do.restart-zone': (zone) => `bring zone ${zone} back up`,
+  'do.kill': (process) => (n) => `kill ${n.process(process)}`,
+  'do.terminate': (process) => (n) => `stop ${n.process(process)} gracefully`,
+  'do.restart': (process) => (n) => `restart ${n.process(process)}`,
+  'do.pause': (process) => (n) => `pause ${n.process(process)}`,
+  'do.resume': (process) => (n) => `resume ${n.process(process)}`,
+  'do.kill-zone': (zone) => (n) => `take ${n.zone(zone)} down`,
+  'do.restart-zone': (zone) => (n) => `bring ${n.zone(zone)} back up`,
 };

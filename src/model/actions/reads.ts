@@ -80,8 +80,8 @@ const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
 export const readActionWords: TranslationsFor<ReadActionSentences> = {
   'do.set-reads': (reader, when, replicas) =>
     `let reader ${reader} read${when === null ? '' : ` ${when}`}${replicas === null ? '' : ` from ${REPLICAS[replicas]}`}`,
-  'do.read': (reader, key, store) =>
-    `let reader ${reader} read ${JSON.stringify(key)}${store === null ? '' : ` from store ${store}`}`,
+  'do.read': (reader, key, store) => (n) =>
+    `let reader ${reader} read ${JSON.stringify(key)}${store === null ? '' : ` from ${n.store(store)}`}`,
   'as-of.present': 'the latest data',
   'as-of.past': (us) => `as of ${formatStaleness(us)} ago`,
   'as-of.within': (us) => `as of at most ${formatStaleness(us)} ago`,

@@ -78,13 +78,15 @@ export type RegionActionSentences = {
 };
 
 export const regionActionWords: TranslationsFor<RegionActionSentences> = {
-  'do.split-region-in-the-middle': (region) => `split Region ${region} in the middle of its data`,
-  'do.split-region': (region, key) => `split Region ${region} at ${JSON.stringify(key)}`,
-  'do.merge-region-into-neighbour': (region) => `merge Region ${region} into its neighbor`,
-  'do.merge-region': (region, target) => `merge Region ${region} into Region ${target}`,
-  'do.transfer-leader': (region, store) => `transfer the leader of Region ${region} to store ${store}`,
-  'do.add-replica': (region, store) => `add a replica of Region ${region} on store ${store}`,
-  'do.remove-replica': (region, store) => `remove the replica of Region ${region} from store ${store}`,
-  'do.move-replica': (region, from, to) =>
-    `move the replica of Region ${region} from store ${from} to store ${to}`,
+  'do.split-region-in-the-middle': (region) => (n) => `split ${n.region(region)} in the middle of its data`,
+  'do.split-region': (region, key) => (n) => `split ${n.region(region)} at ${JSON.stringify(key)}`,
+  'do.merge-region-into-neighbour': (region) => (n) => `merge ${n.region(region)} into its neighbor`,
+  'do.merge-region': (region, target) => (n) => `merge ${n.region(region)} into ${n.region(target)}`,
+  'do.transfer-leader': (region, store) => (n) =>
+    `transfer the leader of ${n.region(region)} to ${n.store(store)}`,
+  'do.add-replica': (region, store) => (n) => `add a replica of ${n.region(region)} on ${n.store(store)}`,
+  'do.remove-replica': (region, store) => (n) =>
+    `remove the replica of ${n.region(region)} from ${n.store(store)}`,
+  'do.move-replica': (region, from, to) => (n) =>
+    `move the replica of ${n.region(region)} from ${n.store(from)} to ${n.store(to)}`,
 };

@@ -51,6 +51,6 @@ export type RunActionSentences = {
 export const runActionWords: TranslationsFor<RunActionSentences> = {
   'do.continue-run': 'keep the run going',
   'do.set-load': (times) => (times === 0 ? 'stop the load' : `set the load to × ${times}`),
-  'do.hot-region': (region, perSecond, forUs) =>
-    `make Region ${region} hot with ${perSecond} writes per second for ${forUs / US_PER_S} s`,
+  'do.hot-region': (region, perSecond, forUs) => (n) =>
+    `make ${n.region(region)} hot with ${perSecond} writes per second for ${forUs / US_PER_S} s`,
 };

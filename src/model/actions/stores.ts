@@ -113,16 +113,18 @@ export type StoreActionSentences = {
 };
 
 export const storeActionWords: TranslationsFor<StoreActionSentences> = {
-  'do.delete-store': (store) => `scale in store ${store}`,
-  'do.cancel-delete-store': (store) => `cancel the scale-in of store ${store}`,
-  'do.add-store': (zone) => `add a store in zone ${zone}`,
-  'do.add-store-at': (store) => `add a store at the address of store ${store}`,
-  'do.let-lead': (store) => `stop evicting leaders from store ${store}`,
-  'do.evict-leaders': (store) => `evict leaders from store ${store}`,
-  'do.set-store-option': (name, value, store, missedBy) =>
-    `set ${name} to ${value} on ${store === null ? 'all stores' : `store ${store}`}` +
-    (missedBy.length === 0 ? '' : ` except ${missedBy.map((id) => `store ${id}`).join(', ')} (not running)`),
+  'do.delete-store': (store) => (n) => `scale in ${n.store(store)}`,
+  'do.cancel-delete-store': (store) => (n) => `cancel the scale-in of ${n.store(store)}`,
+  'do.add-store': (zone) => (n) => `add a store in ${n.zone(zone)}`,
+  'do.add-store-at': (store) => (n) => `add a store at the address of ${n.store(store)}`,
+  'do.let-lead': (store) => (n) => `stop evicting leaders from ${n.store(store)}`,
+  'do.evict-leaders': (store) => (n) => `evict leaders from ${n.store(store)}`,
+  'do.set-store-option': (name, value, store, missedBy) => (n) =>
+    `set ${name} to ${value} on ${store === null ? 'all stores' : `${n.store(store)}`}` +
+    (missedBy.length === 0
+      ? ''
+      : ` except ${missedBy.map((id) => `${n.store(id)}`).join(', ')} (not running)`),
   'do.rolling-restart': 'do a rolling restart of all stores',
   'do.remove-failed-stores': (stores) => `declare stores ${stores} permanently lost`,
-  'do.lose-disk': (store) => `destroy the disk of store ${store}`,
+  'do.lose-disk': (store) => (n) => `destroy the disk of ${n.store(store)}`,
 };

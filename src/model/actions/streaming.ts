@@ -1,3 +1,4 @@
+import type { ProcessId } from '../ids.ts';
 import { STREAM_LIMITS } from '../streaming/spec.ts';
 import { formatDuration } from '../time.ts';
 import type { TranslationsFor } from '../words/statement.ts';
@@ -61,8 +62,8 @@ export type StreamActionSentences = {
   'do.sql': [text: string];
   'do.slow-view': [view: string, rowUs: number];
   'do.fail-actor': [view: string];
-  'do.unregister-node': [process: string];
-  'do.fail-upload': [process: string];
+  'do.unregister-node': [process: ProcessId];
+  'do.fail-upload': [process: ProcessId];
   'do.fail-commit': [];
 };
 
@@ -70,7 +71,7 @@ export const streamActionWords: TranslationsFor<StreamActionSentences> = {
   'do.sql': (text) => `run ${text}`,
   'do.slow-view': (name, rowUs) => `set ${name} to ${formatDuration(rowUs)} per row`,
   'do.fail-actor': (name) => `fail the actor of ${name}`,
-  'do.unregister-node': (process) => `unregister ${process}`,
-  'do.fail-upload': (process) => `fail the next upload of ${process}`,
+  'do.unregister-node': (process) => (n) => `unregister ${n.process(process)}`,
+  'do.fail-upload': (process) => (n) => `fail the next upload of ${n.process(process)}`,
   'do.fail-commit': 'fail the next commit',
 };

@@ -74,8 +74,8 @@ export type TxnActionSentences = {
 };
 
 export const txnActionWords: TranslationsFor<TxnActionSentences> = {
-  'do.txn-begin': (txn, mode, process) =>
-    `begin the ${mode} transaction “${txn}”${process === null ? '' : ` on ${process}`}`,
+  'do.txn-begin': (txn, mode, process) => (n) =>
+    `begin the ${mode} transaction “${txn}”${process === null ? '' : ` on ${n.process(process)}`}`,
   'do.txn-update': (txn, account, rows) =>
     `update ${rows === 1 ? `account ${account}` : `accounts ${account} to ${account + rows - 1}`} in “${txn}”`,
   'do.txn-transfer': (txn, amount, from, to) =>

@@ -4,6 +4,7 @@ import type {
   QueryPolicy,
   FeedPosition,
   RestartCause,
+  RestartCulprit,
   CommitScope,
   ViewName,
 } from '../streaming/spec.ts';
@@ -68,7 +69,7 @@ export type StreamEvent =
   | { kind: 'stream.published'; stream: string; version: number; logBytes: number; upToTs: Ts }
   | { kind: 'stream.visible'; stream: string; version: number }
   /** Views are being restarted. `culprit` names the view or process that caused the restart. */
-  | ({ kind: 'stream.restarting'; cause: RestartCause; culprit: string } & OfViews)
+  | ({ kind: 'stream.restarting'; cause: RestartCause; culprit: RestartCulprit } & OfViews)
   /** The meta node orders an actor to be built, which must open the state of `epoch`. */
   | ({ kind: 'stream.opening'; actor: number; epoch: Epoch } & OfView)
   | ({ kind: 'stream.opened'; actor: number; tables: readonly string[]; epochs: readonly Epoch[] } & OfView)

@@ -50,6 +50,9 @@ export const RESTART_CAUSES = [
 ] as const;
 export type RestartCause = (typeof RESTART_CAUSES)[number];
 
+/** What caused a restart: a process, or a view. A view's name is a SQL identifier, so it never looks like a process's ID. */
+export type RestartCulprit = ProcessId;
+
 /** What `ALTER SYSTEM` changes. */
 export interface SystemParams {
   /** Which views commit and restart together: all, those of one database, those that are connected, or each by itself. */

@@ -1,3 +1,4 @@
+import type { ProcessId } from '../ids.ts';
 import { US_PER_MS } from '../time.ts';
 import { countWithNoun, formatRoundedMs } from './amounts.ts';
 import type { RefusalStatement } from './refusals.ts';
@@ -11,8 +12,8 @@ import type { RecoveryToolError } from './tools.ts';
 export type CaveatSentences = {
   'damage.disaster': [lost: number, torn: number];
   'damage.unrecovered': [lost: number, torn: number, why: RecoveryToolError];
-  'damage.entries-forgotten': [process: string, entries: number];
-  'damage.changes-forgotten': [changefeed: string, server: string, changes: number, keys: string];
+  'damage.entries-forgotten': [process: ProcessId, entries: number];
+  'damage.changes-forgotten': [changefeed: string, server: ProcessId, changes: number, keys: string];
   'damage.not-backed-up': [writes: number, keys: string];
   'damage.left-behind': [count: number, keys: string];
   'damage.skipped': [changefeed: string, changes: number, count: number, keys: string];
@@ -48,10 +49,10 @@ export const caveatWords: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => describeLostTxns(lost, torn),
   'damage.unrecovered': (lost, torn, why) =>
     `${describeLostTxns(lost, torn)}; the recovery was abandoned: ${why}`,
-  'damage.entries-forgotten': (process, entries) =>
-    `${process} panics: its disk lost ${entries} log ${entries === 1 ? 'entry' : 'entries'} that it had acknowledged`,
-  'damage.changes-forgotten': (changefeed, server, changes, keys) =>
-    `the disk on ${server} lost ${countWithNoun(changes, 'change')} that changefeed ${changefeed} had delivered (${keys})`,
+  'damage.entries-forgotten': (process, entries) => (n) =>
+    `${n.process(process)} panics: its disk lost ${entries} log ${entries === 1 ? 'entry' : 'entries'} that it had acknowledged`,
+  'damage.changes-forgotten': (changefeed, server, changes, keys) => (n) =>
+    `the disk on ${n.process(server)} lost ${countWithNoun(changes, 'change')} that changefeed ${changefeed} had delivered (${keys})`,
   'damage.not-backed-up': (writes, keys) =>
     `the restored backup is missing ${countWithNoun(writes, 'write')} that took effect only after the backup started (${keys})`,
   'damage.left-behind': (count, keys) =>

@@ -1,7 +1,7 @@
 import type { RegionId, StoreId } from '../ids.ts';
 import type { ReadMethod } from '../reads.ts';
 import type { Ts } from '../ts.ts';
-import { formatTs, TS_ZERO } from '../ts.ts';
+import { TS_ZERO } from '../ts.ts';
 import type { CommitProtocol } from '../txn.ts';
 import type { NoTimestampReason } from './servers.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
@@ -175,11 +175,11 @@ export const clientWords: TranslationsFor<ClientSentences> = {
   'failure.stale-command': 'StaleCommand: the leader changed before it was applied',
   'failure.proposal-dropped': 'ProposalDropped: a leader transfer is in progress',
   'failure.max-ts-not-synced': 'MaxTimestampNotSynced: the new leader has not flushed its TSO cache yet',
-  'failure.gc-too-early': (safePoint) =>
-    `error 9006: GC life time is shorter than transaction duration, the safe point is ${formatTs(safePoint)}`,
+  'failure.gc-too-early': (safePoint) => (n) =>
+    `error 9006: GC life time is shorter than transaction duration, the safe point is ${n.ts(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady: the Region is being merged',
-  'failure.data-is-not-ready': (safeTs) =>
-    `DataIsNotReady: ${safeTs === TS_ZERO ? 'there is no safe ts' : `the safe ts is ${formatTs(safeTs)}`}`,
+  'failure.data-is-not-ready': (safeTs) => (n) =>
+    `DataIsNotReady: ${safeTs === TS_ZERO ? 'there is no safe ts' : `the safe ts is ${n.ts(safeTs)}`}`,
   'failure.safe-point-unknown': 'PD server timeout: the timestamp may be below the GC safe point',
   'failure.no-such-store': (store) => `StoreNotMatch: there is no store ${store}`,
   'failure.key-too-large': (bytes, max) =>
@@ -195,18 +195,18 @@ export const clientWords: TranslationsFor<ClientSentences> = {
   'busy.clock-not-set': 'the clock is not set yet',
 
   ...keyVersionAnswerTexts(String),
-  'answer.served': (value, readTs, store, way) =>
-    `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${READ_METHOD_TEXT[way]}`,
+  'answer.served': (value, readTs, store, way) => (n) =>
+    `${value === null ? 'not found' : JSON.stringify(value)} as of ${n.ts(readTs)}, from store ${store} ${READ_METHOD_TEXT[way]}`,
   'answer.not-swapped': (value) =>
     `not swapped: the current value is ${value === null ? 'absent' : JSON.stringify(value)}`,
-  'answer.txn-begun': (startTs) => `begun at ${formatTs(startTs)}`,
+  'answer.txn-begun': (startTs) => (n) => `begun at ${n.ts(startTs)}`,
   'answer.txn-updated': (rows) => `ok, ${counted(rows, 'row')}`,
   'answer.txn-not-moved': (balance) =>
     `nothing transferred: ${balance === null ? 'an account is not open yet' : `the payer has only ${balance}`}`,
-  'answer.txn-committed': (commitTs, protocol) =>
+  'answer.txn-committed': (commitTs, protocol) => (n) =>
     protocol === null
       ? 'ok, nothing to write'
-      : `committed at ${formatTs(commitTs)}, by ${COMMIT_PROTOCOL_TEXT[protocol]}`,
+      : `committed at ${n.ts(commitTs)}, by ${COMMIT_PROTOCOL_TEXT[protocol]}`,
   'answer.txn-rolled-back': 'rolled back',
   'answer.txn-failed': (error) => `${error}: the transaction is rolled back`,
   'answer.txn-skipped': (txn) => `skipped: transaction ${txn} has ended`,

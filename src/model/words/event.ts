@@ -1,3 +1,4 @@
+import { RAW_IDS } from '../names.ts';
 import type { EventOf, TraceEvent, TraceKind } from '../trace.ts';
 import { isStatement, formatStatement, formatCauseChain } from './statement.ts';
 import type { AnyStatement, MessageTexts, WithStatementsFormatted } from './statement.ts';
@@ -27,14 +28,14 @@ const STATED: Readonly<Record<StatedField, string>> = {
   answer: 'answer',
 };
 
-export function formatEventFields(event: TraceEvent, words: MessageTexts): FormattedEvent {
+export function formatEventFields(event: TraceEvent, words: MessageTexts, names = RAW_IDS): FormattedEvent {
   const fields = Object.entries(event).map(([name, value]: [string, unknown]) =>
     Array.isArray(value) && isStated(name)
       ? [
           STATED[name],
           isStatement(value)
-            ? formatStatement(value, words)
-            : formatCauseChain(value as AnyStatement[], words),
+            ? formatStatement(value, words, names)
+            : formatCauseChain(value as AnyStatement[], words, names),
         ]
       : [name, value],
   );

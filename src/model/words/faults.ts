@@ -1,4 +1,5 @@
-import type { ZoneId, ProcessId, RegionId } from '../ids.ts';
+import type { LinkEnd, ProcessId, RegionId, ZoneId } from '../ids.ts';
+import type { Names } from '../names.ts';
 import type { TargetErrorId, WriteRefusal } from '../target-errors.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
@@ -6,12 +7,12 @@ import type { StatementOf, TranslationsFor } from './statement.ts';
 /** The directions of a link that a fault affects: `both`, or `one`, from the first end to the other. */
 export type LinkDirections = 'both' | 'one';
 
-/** Messages that describe faults. An end of a link is a process, or a zone written as `az:az-1`. */
+/** Messages that describe faults. */
 export type FaultSentences = {
   'fault.zone-cut-off': [az: ZoneId];
-  'fault.link-cut': [from: string, to: string, ways: LinkDirections];
-  'fault.link-slow': [from: string, to: string, ways: LinkDirections, addUs: number];
-  'fault.link-lossy': [from: string, to: string, ways: LinkDirections, lossPpm: number];
+  'fault.link-cut': [from: LinkEnd, to: LinkEnd, ways: LinkDirections];
+  'fault.link-slow': [from: LinkEnd, to: LinkEnd, ways: LinkDirections, addUs: number];
+  'fault.link-lossy': [from: LinkEnd, to: LinkEnd, ways: LinkDirections, lossPpm: number];
   'fault.disk-slow': [process: ProcessId, addUs: number, io?: 'all'];
   'fault.disk-lies': [process: ProcessId];
   'fault.disk-stalled': [process: ProcessId, io?: 'all'];
@@ -38,33 +39,31 @@ const WRITE_KIND_LABELS = {
 };
 
 export const faultWords: TranslationsFor<FaultSentences> = {
-  'fault.zone-cut-off': (zone) => `zone ${zone} is isolated from the other zones`,
-  'fault.link-cut': (from, to, ways) =>
-    `${ways === 'one' ? 'one-way ' : ''}network partition ${ways === 'one' ? `from ${place(from)} to ${place(to)}` : `between ${place(from)} and ${place(to)}`}`,
-  'fault.link-slow': (from, to, ways, addUs) =>
-    `${link(from, to, ways)} has ${formatDuration(addUs)} of extra latency`,
-  'fault.link-lossy': (from, to, ways, lossPpm) =>
-    `${link(from, to, ways)} resets on ${lossPpm / 10_000}% of messages`,
-  'fault.disk-slow': (process, addUs, io) =>
-    `every ${io === 'all' ? 'disk write' : 'fsync'} on ${process} takes ${formatDuration(addUs)} longer`,
-  'fault.disk-lies': (process) => `the disk on ${process} acknowledges writes that it has not persisted`,
-  'fault.disk-stalled': (process, io) => `the ${io === 'all' ? 'whole ' : ''}disk on ${process} is stalled`,
-  'fault.clock-skewed': (process, offsetUs, driftPpm) => {
+  'fault.zone-cut-off': (zone) => (n) => `${n.zone(zone)} is isolated from the other zones`,
+  'fault.link-cut': (from, to, ways) => (n) =>
+    `${ways === 'one' ? 'one-way ' : ''}network partition ${ways === 'one' ? `from ${n.process(from)} to ${n.process(to)}` : `between ${n.process(from)} and ${n.process(to)}`}`,
+  'fault.link-slow': (from, to, ways, addUs) => (n) =>
+    `${link(n, from, to, ways)} has ${formatDuration(addUs)} of extra latency`,
+  'fault.link-lossy': (from, to, ways, lossPpm) => (n) =>
+    `${link(n, from, to, ways)} resets on ${lossPpm / 10_000}% of messages`,
+  'fault.disk-slow': (process, addUs, io) => (n) =>
+    `every ${io === 'all' ? 'disk write' : 'fsync'} on ${n.process(process)} takes ${formatDuration(addUs)} longer`,
+  'fault.disk-lies': (process) => (n) =>
+    `the disk on ${n.process(process)} acknowledges writes that it has not persisted`,
+  'fault.disk-stalled': (process, io) => (n) =>
+    `the ${io === 'all' ? 'whole ' : ''}disk on ${n.process(process)} is stalled`,
+  'fault.clock-skewed': (process, offsetUs, driftPpm) => (n) => {
     const error =
       offsetUs === 0 ? 'right' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs > 0 ? 'ahead' : 'behind'}`;
-    return `the clock on ${process} is ${error}${driftPpm === 0 ? '' : ` and drifts by ${driftPpm} ppm`}`;
+    return `the clock on ${n.process(process)} is ${error}${driftPpm === 0 ? '' : ` and drifts by ${driftPpm} ppm`}`;
   },
-  'fault.worker-stalled': (process, lane, region) =>
-    `the ${lane} worker on ${process} is stalled${region === 0 ? '' : ` for Region ${region}`}`,
-  'fault.target-error': (process, error, on, percent, aboveBytes) =>
-    `${process} rejects ${percent === 100 ? '' : `${percent}% of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
+  'fault.worker-stalled': (process, lane, region) => (n) =>
+    `the ${lane} worker on ${n.process(process)} is stalled${region === 0 ? '' : ` for ${n.region(region)}`}`,
+  'fault.target-error': (process, error, on, percent, aboveBytes) => (n) =>
+    `${n.process(process)} rejects ${percent === 100 ? '' : `${percent}% of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
 };
 
 /** Formats a link: `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */
-function link(from: string, to: string, ways: LinkDirections): string {
-  return `${place(from)} ${ways === 'one' ? '→' : '↔'} ${place(to)}`;
-}
-
-function place(end: string): string {
-  return end.startsWith('az:') ? `zone ${end.slice('az:'.length)}` : end;
+function link(n: Names, from: LinkEnd, to: LinkEnd, ways: LinkDirections): string {
+  return `${n.process(from)} ${ways === 'one' ? '→' : '↔'} ${n.process(to)}`;
 }

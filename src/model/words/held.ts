@@ -1,7 +1,6 @@
 import type { CaptureId, ProcessId, RegionId, StoreId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
 import type { Ts } from '../ts.ts';
-import { formatTs } from '../ts.ts';
 import type { SinkError } from './servers.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 
@@ -80,10 +79,10 @@ export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
     `memory lock on key "${key}" in Region ${region} on store ${store}, in flight for ${formatDuration(sinceUs)}`,
   'held.unapplied-write': (key, region, store, sinceUs) =>
     `write to key "${key}" in Region ${region} on store ${store}, not applied after ${formatDuration(sinceUs)}`,
-  'held.transaction-lock': (startTs, key, sinceUs) =>
-    `transaction lock with start ts ${formatTs(startTs)} on "${key}", held for ${formatDuration(sinceUs)}`,
-  'held.feed-congested': (messages, capture, stillUs) =>
-    `sink congested: ${messages} messages are waiting for ${capture} to receive them${unchanged(stillUs)}`,
+  'held.transaction-lock': (startTs, key, sinceUs) => (n) =>
+    `transaction lock with start ts ${n.ts(startTs)} on "${key}", held for ${formatDuration(sinceUs)}`,
+  'held.feed-congested': (messages, capture, stillUs) => (n) =>
+    `sink congested: ${messages} messages are waiting for ${n.process(capture)} to receive them${unchanged(stillUs)}`,
   'held.endpoint-busy': (tasks, stillUs) =>
     `endpoint: ${tasks} tasks are queued for the Region${unchanged(stillUs)}`,
 
@@ -93,9 +92,10 @@ export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.no-span': 'no span is known',
   'held.span': (span) => `span ${span}`,
   'held.on-no-capture': 'not assigned to a capture',
-  'held.capture': (capture) => capture,
-  'held.capture-gone': (capture) => `${capture} is down; its writes may still be in flight`,
-  'held.capture-silent': (capture, sinceUs) => `${capture} has not reported for ${formatDuration(sinceUs)}`,
+  'held.capture': (capture) => (n) => n.process(capture),
+  'held.capture-gone': (capture) => (n) => `${n.process(capture)} is down; its writes may still be in flight`,
+  'held.capture-silent': (capture, sinceUs) => (n) =>
+    `${n.process(capture)} has not reported for ${formatDuration(sinceUs)}`,
   'held.table-preparing': 'preparing',
   'held.table-prepared': 'prepared, not yet promoted',
   'held.table-stopping': (rows) =>
@@ -103,14 +103,14 @@ export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.table-without-sink': (state) => state.toLowerCase(),
   'held.rows-not-acknowledged': (rows) =>
     `sink: ${rows} ${rows === 1 ? 'row' : 'rows'} not acknowledged downstream`,
-  'held.redo': (durableTs) =>
-    `the redo log, which is flushed up to ${formatTs(durableTs)}: later changes cannot be written downstream yet`,
-  'held.syncpoint': (primaryTs) =>
-    `the syncpoint at ${formatTs(primaryTs)}: later changes must wait until it is written`,
-  'held.ddl-jobs': (resolvedTs) =>
-    `the DDL job table, which is resolved up to ${formatTs(resolvedTs)}: tables cannot advance past a schema change that may still arrive`,
-  'held.ddl-waits': (verb, table, ts) =>
-    `${verb} on ${table}: the owner is saving its barrier at ${formatTs(ts)}`,
+  'held.redo': (durableTs) => (n) =>
+    `the redo log, which is flushed up to ${n.ts(durableTs)}: later changes cannot be written downstream yet`,
+  'held.syncpoint': (primaryTs) => (n) =>
+    `the syncpoint at ${n.ts(primaryTs)}: later changes must wait until it is written`,
+  'held.ddl-jobs': (resolvedTs) => (n) =>
+    `the DDL job table, which is resolved up to ${n.ts(resolvedTs)}: tables cannot advance past a schema change that may still arrive`,
+  'held.ddl-waits': (verb, table, ts) => (n) =>
+    `${verb} on ${table}: the owner is saving its barrier at ${n.ts(ts)}`,
   'held.ddl-redo': (verb, table) =>
     `${verb} on ${table}: waiting until it is in the redo log and the redo checkpoint has reached it`,
   'held.ddl-running': (verb, table, sinceUs) =>
@@ -121,8 +121,10 @@ export const resolvedTsHoldWords: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.sink-rebuilt': (error) => `sink: retrying after an error: ${error}`,
   'held.rows-wait-for-tick': (rows) =>
     `sink: ${rows} ${rows === 1 ? 'row is' : 'rows are'} waiting for the next tick`,
-  'held.oldest-region': (region, process) => `Region ${region} on ${process} has the oldest resolved ts`,
-  'held.region-not-initialized': (region, process) => `Region ${region} on ${process} not initialized`,
+  'held.oldest-region': (region, process) => (n) =>
+    `Region ${region} on ${n.process(process)} has the oldest resolved ts`,
+  'held.region-not-initialized': (region, process) => (n) =>
+    `Region ${region} on ${n.process(process)} not initialized`,
   'held.subscribed': (agoUs) => `subscribed ${(agoUs / 1_000_000).toFixed(1)} s ago`,
   'held.region-waits-for-range': (region) => `Region ${region} is waiting for its range lock`,
   'held.asks-pd-for-regions': 'requesting Regions from PD',

@@ -1,6 +1,8 @@
-import type { ClusterName, RegionId, StoreId } from '../ids.ts';
+import type { CaptureId, ClusterName, ProcessId, RegionId, StoreId, ZoneId } from '../ids.ts';
+import type { Names } from '../names.ts';
 import { serverTraitsOf } from '../servers.ts';
 import type { ProcessKind } from '../servers.ts';
+import type { Ts } from '../ts.ts';
 import type { LockRow } from '../txn.ts';
 import type { SentencesOf } from './statement.ts';
 
@@ -244,6 +246,13 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
 export const inspectionWords = {
   'inspect.label': (id: InspectorLabelId) => LABELS[id],
   'inspect.verbatim': (text: string) => text,
+  'inspect.ts': (ts: Ts) => (n: Names) => n.ts(ts),
+  'inspect.ts-and-age': (ts: Ts, age: string) => (n: Names) => `${n.ts(ts)} (${age})`,
+  'inspect.process-name': (process: ProcessId) => (n: Names) => n.process(process),
+  'inspect.zone-name': (zone: ZoneId) => (n: Names) => n.bareZone(zone),
+  'inspect.peer-name': (peer: number) => (n: Names) => n.peer(peer),
+  'inspect.route': (from: ProcessId, to: ProcessId) => (n: Names) => `${n.process(from)} → ${n.process(to)}`,
+  'inspect.transaction': (name: string) => `Transaction ${name}`,
   'inspect.when-stopped': (group: string) => `${group}, when it stopped`,
   'inspect.process': (kind: ProcessKind, cluster: ClusterName, health: string) =>
     `${serverTraitsOf(kind).name}, ${serverTraitsOf(kind).apart === true ? 'outside the TiKV clusters' : `${cluster} cluster`}, ${health}`,
@@ -257,8 +266,8 @@ export const inspectionWords = {
   'inspect.part-of': (part: number, all: number) => `${part} of ${all}`,
   'inspect.changefeed': (state: string, spans: number) =>
     `${state}, ${spans} ${spans === 1 ? 'span' : 'spans'}`,
-  'inspect.span': (state: string, capture: string | null, ts: string) =>
-    `${state}${capture === null ? '' : ` on ${capture}`}, checkpoint ${ts}`,
+  'inspect.span': (state: string, capture: CaptureId | null, ts: string) => (n: Names) =>
+    `${state}${capture === null ? '' : ` on ${n.process(capture)}`}, checkpoint ${ts}`,
   'inspect.bytes': (count: number) => `${count} bytes`,
   'inspect.item': (seq: number) => `item ${seq}`,
   'inspect.value-at': (value: string, ts: string) => `${value}, at ${ts}`,
@@ -275,8 +284,8 @@ export const inspectionWords = {
   'inspect.peer-on': (peer: number, store: StoreId) => `peer ${peer} on store ${store}`,
   'inspect.role': (role: string, member: string) => `${role}, ${member}`,
   'inspect.lock': (ts: string, age: string) => `${ts}, held for ${age}`,
-  'inspect.vote': (peer: number, term: number) =>
-    `${peer === 0 ? 'no vote' : `for peer ${peer}`} in term ${term}`,
+  'inspect.vote': (peer: number, term: number) => (n: Names) =>
+    `${peer === 0 ? 'no vote' : `for ${n.peer(peer)}`} in term ${term}`,
   'inspect.votes': (granted: number, rejected: number, needed: number) =>
     `${granted} for, ${rejected} against, ${needed} needed`,
   'inspect.progress': (

@@ -118,8 +118,8 @@ export const operatorWords: TranslationsFor<OperatorSentences> = {
     `add the missing replica of Region ${region} on store ${store}`,
   'operator.remove-extra-replica': (region, store) =>
     `remove the extra replica of Region ${region} from store ${store}`,
-  'operator.isolate-replica': (region, from, fromZone, to, toZone) =>
-    `move the replica of Region ${region} from store ${from} (${fromZone}) to store ${to} (${toZone}) for better isolation`,
+  'operator.isolate-replica': (region, from, fromZone, to, toZone) => (n) =>
+    `move the replica of Region ${region} from store ${from} (${n.bareZone(fromZone)}) to store ${to} (${n.bareZone(toZone)}) for better isolation`,
   'operator.demote-voter': (region, store) =>
     `demote the voter of Region ${region} on store ${store}, as the placement rules require`,
   'operator.make-room': (region, from, to, rule) =>

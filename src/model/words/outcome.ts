@@ -1,5 +1,6 @@
 import type { ActionStatement } from '../actions/index.ts';
 import type { RegionId } from '../ids.ts';
+import { RAW_IDS } from '../names.ts';
 import type { ReadClientMetric } from '../outcome.ts';
 import { countWithNoun, formatCount, kilobytes, formatRoundedMs, spellCount } from './amounts.ts';
 import type { CauseStatement } from './causes.ts';
@@ -98,10 +99,10 @@ export function countOfRegions(regions: RegionIdsOrCount): number {
 }
 
 /** Formats Regions for a sentence: `Region 2`, `Regions 1 and 4`, `12 Regions`. */
-export function formatRegions(regions: RegionIdsOrCount): string {
+export function formatRegions(regions: RegionIdsOrCount, names = RAW_IDS): string {
   if (typeof regions === 'number' || regions.length > REGIONS_NAMED_MAX)
     return countWithNoun(countOfRegions(regions), 'Region');
-  if (regions.length === 1) return `Region ${regions.join()}`;
+  if (regions.length === 1) return regions.map(names.region).join();
   return `Regions ${regions.slice(0, -1).join(', ')} and ${regions.at(-1)}`;
 }
 
@@ -146,8 +147,8 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
     countOfRegions(regions) === 0
       ? `Writes were unavailable for up to ${formatRoundedMs(ms)}.`
       : `${formatRegions(regions)} ${verbForCount(countOfRegions(regions), 'was', 'were')} unavailable for up to ${formatRoundedMs(ms)}.`,
-  'outcome.locked': (key, ms, isOver) =>
-    `A write ${isOver ? 'waited' : 'has waited'} ${formatRoundedMs(ms)} for the lock on “${key}”.`,
+  'outcome.locked': (key, ms, isOver) => (n) =>
+    `A write ${isOver ? 'waited' : 'has waited'} ${formatRoundedMs(ms)} for the lock on ${n.key(key)}.`,
   'outcome.client-stopped': (ms) =>
     `A client has been stopped for ${formatRoundedMs(ms)} and is not sending requests.`,
   'outcome.down': (ms) => `Writes have been unavailable for ${formatRoundedMs(ms)}.`,

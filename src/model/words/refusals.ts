@@ -1,4 +1,5 @@
-import type { ZoneId, ChangefeedId, ProcessId, RegionId, StoreId } from '../ids.ts';
+import type { ChangefeedId, ProcessId, ProcessList, RegionId, StoreId, ZoneId } from '../ids.ts';
+import { namesInList } from '../names.ts';
 import type { SimTime } from '../time.ts';
 import { formatTimeToMs } from '../time.ts';
 import type { OperatorStatement } from './operators.ts';
@@ -13,9 +14,9 @@ export type RefusalSentences = {
   'no.zones-left': [most: number];
   'no.labels': [text: string];
   'no.default-rule': [];
-  'no.leader-zone-change': [zone: string, where: 'in' | 'out' | 'any'];
-  'no.store-for-rule': [zone: string, rule: string];
-  'no.voter-in-rules': [zone: string];
+  'no.leader-zone-change': [zone: ZoneId, where: 'in' | 'out' | 'any'];
+  'no.store-for-rule': [zone: ZoneId, rule: string];
+  'no.voter-in-rules': [zone: ZoneId];
   'no.voter-on-tiflash': [store: StoreId];
   'no.zone': [az: ZoneId, all: string];
   'no.process-health': [process: ProcessId, health: string];
@@ -75,7 +76,7 @@ export type RefusalSentences = {
   'no.switchover-readers': [];
   'no.switchover-txn': [];
   'no.bank': [];
-  'no.txn-client': [process: string, all: string];
+  'no.txn-client': [process: ProcessId, all: string];
   'no.txn': [txn: string];
   'no.txn-name': [txn: string];
   'no.txn-ended': [txn: string];
@@ -108,7 +109,7 @@ export type RefusalSentences = {
   'no.stores-named': [];
   'no.store-option-value': [name: string, value: string, min: string, max: string];
   'no.store-runs': [];
-  'no.label-change': [store: StoreId, zone: string];
+  'no.label-change': [store: StoreId, zone: ZoneId];
 
   'no.pd-leader': [];
   'no.pd-majority': [running: number, members: number];
@@ -161,7 +162,7 @@ export type RefusalSentences = {
   'no.last-column': [table: string];
   'no.more-ids': [];
   'no.whole-tables': [changefeed: ChangefeedId];
-  'no.sink-unreachable': [server: string];
+  'no.sink-unreachable': [server: ProcessId];
   'no.sink-workers': [changefeed: ChangefeedId];
   'no.second-region': [changefeed: ChangefeedId];
   'no.key-in-range': [startKey: string, endKey: string];
@@ -187,9 +188,9 @@ export type RefusalSentences = {
   'no.faults': [reason: AnyStatement];
   'no.link-to-itself': [process: ProcessId];
   'no.talk': [from: ProcessId, to: ProcessId, through: ProcessId];
-  'no.disk-of': [process: ProcessId, all: string];
-  'no.store-fault': [process: ProcessId, all: string];
-  'no.target-fault': [process: ProcessId, all: string];
+  'no.disk-of': [process: ProcessId, all: ProcessList];
+  'no.store-fault': [process: ProcessId, all: ProcessList];
+  'no.target-fault': [process: ProcessId, all: ProcessList];
   'no.target-error': [process: ProcessId, error: string, all: string];
   'no.target-metadata': [process: ProcessId];
   'no.fault-twice': [id: string];
@@ -220,27 +221,27 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.zones-left': (most) => `a run has at most ${most} zones`,
   'no.labels': (text) =>
     `expected labels such as host=h7,engine=tiflash, with no duplicates and no zone label, got ${JSON.stringify(text)}`,
-  'no.leader-zone-change': (zone, where) =>
+  'no.leader-zone-change': (zone, where) => (n) =>
     where === 'any'
-      ? `no rule for leaders in ${zone} was added`
-      : `leaders are already kept ${where === 'in' ? 'in' : 'out of'} ${zone}`,
-  'no.store-for-rule': (zone, rule) =>
-    `${zone} has no store for a voter, so PD refuses: rule '${rule}' from rule group 'pd' can not match any store`,
-  'no.voter-in-rules': (zone) =>
-    `no replica outside ${zone} can be leader, so PD refuses: needs at least one leader or voter`,
+      ? `no rule for leaders in ${n.bareZone(zone)} was added`
+      : `leaders are already kept ${where === 'in' ? 'in' : 'out of'} ${n.bareZone(zone)}`,
+  'no.store-for-rule': (zone, rule) => (n) =>
+    `${n.bareZone(zone)} has no store for a voter, so PD refuses: rule '${rule}' from rule group 'pd' can not match any store`,
+  'no.voter-in-rules': (zone) => (n) =>
+    `no replica outside ${n.bareZone(zone)} can be leader, so PD refuses: needs at least one leader or voter`,
   'no.default-rule':
     'max-replicas sets the count of the placement rule pd/default, but that rule is missing or does not apply to all keys',
   'no.voter-on-tiflash': (store) => `store ${store} is a TiFlash store: it can hold only learners`,
   'no.zone': (zone, all) => `there is no zone ${JSON.stringify(zone)}; there are ${all}`,
-  'no.process-health': (process, health) => `${process} is ${health}`,
-  'no.process-already': (process, health) => `${process} is already ${health}`,
-  'no.process-stopping': (process) => `${process} is already shutting down`,
-  'no.graceful-shutdown': (process) =>
-    `only a capture, a store or a PD member shuts down gracefully here: kill ${process} instead`,
-  'no.process-runs': (process) => `${process} is running`,
-  'no.process-not-paused': (process) => `${process} is not paused`,
-  'no.zone-all-down': (zone) => `no process is running in zone ${zone}`,
-  'no.zone-none-down': (zone) => `no process is down in zone ${zone}`,
+  'no.process-health': (process, health) => (n) => `${n.process(process)} is ${health}`,
+  'no.process-already': (process, health) => (n) => `${n.process(process)} is already ${health}`,
+  'no.process-stopping': (process) => (n) => `${n.process(process)} is already shutting down`,
+  'no.graceful-shutdown': (process) => (n) =>
+    `only a capture, a store or a PD member shuts down gracefully here: kill ${n.process(process)} instead`,
+  'no.process-runs': (process) => (n) => `${n.process(process)} is running`,
+  'no.process-not-paused': (process) => (n) => `${n.process(process)} is not paused`,
+  'no.zone-all-down': (zone) => (n) => `no process is running in ${n.zone(zone)}`,
+  'no.zone-none-down': (zone) => (n) => `no process is down in ${n.zone(zone)}`,
 
   'no.region': (region) => `there is no Region ${region}`,
   'no.region-busy': (region, operator) => `Region ${region} is busy: ${operator}`,
@@ -249,7 +250,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.adjacent-regions': (region, target) => `Regions ${region} and ${target} are not adjacent`,
   'no.learners': (region) => `Region ${region} has a learner: only Regions without learners can be merged`,
   'no.leader': (region) => `PD has not heard from a leader of Region ${region}`,
-  'no.leader-running': (region, process, health) => `Region ${region} has no leader: ${process} is ${health}`,
+  'no.leader-running': (region, process, health) => (n) =>
+    `Region ${region} has no leader: ${n.process(process)} is ${health}`,
   'no.key-in-region': (key, region, startKey, endKey) =>
     `key ${JSON.stringify(key)} cannot split Region ${region}: expected a key after ${startKey} and before ${endKey}`,
   'no.peer': (region, store) => `Region ${region} has no peer on store ${store}`,
@@ -260,27 +262,27 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.voter-left': (region, store) => `store ${store} holds the last voter of Region ${region}`,
   'no.stable-peers': (region) => `Region ${region} is in a joint state: its peers are changing`,
   'no.joint-state': (region) => `Region ${region} is not in a joint state`,
-  'no.label-change': (store, zone) => `store ${store} already has the zone label ${zone}`,
+  'no.label-change': (store, zone) => (n) => `store ${store} already has the zone label ${n.bareZone(zone)}`,
   'no.store': (store) => `there is no store ${store} in the upstream cluster`,
   'no.store-gone': (store) => `store ${store} is Tombstone: it has been removed permanently`,
   'no.store-stays': (store, state) => `store ${store} is already ${state}`,
   'no.store-leaves': (store) => `store ${store} is not being removed`,
   'no.stores-left': (store, left, replicas) =>
     `removing store ${store} would leave ${left} ${left === 1 ? 'store' : 'stores'} for ${replicas} replicas: add a store first`,
-  'no.free-address': (holder) =>
-    `duplicated store address: ${holder} is using it, and must be Tombstone before it can be reused`,
-  'no.address-in-zone': (store, zone) => `the machine of store ${store} is in zone ${zone}`,
+  'no.free-address': (holder) => (n) =>
+    `duplicated store address: ${n.process(holder)} is using it, and must be Tombstone before it can be reused`,
+  'no.address-in-zone': (store, zone) => (n) => `the machine of store ${store} is in ${n.zone(zone)}`,
   'no.more-changefeeds': (max) => `a run has at most ${max} changefeeds at a time`,
   'no.more-captures': (max) => `a run has at most ${max} captures`,
   'no.store-ids-left': (max) =>
     `the upstream cluster has reached its limit of ${max} stores, including removed ones`,
   'no.eviction': (store) => `leaders are not being evicted from store ${store}`,
   'no.eviction-twice': (store) => `leaders are already being evicted from store ${store}`,
-  'no.upstream': (process) => `${process} was lost with the upstream cluster`,
+  'no.upstream': (process) => (n) => `${n.process(process)} was lost with the upstream cluster`,
   'no.disaster': 'the upstream cluster has not been lost: run “disaster” first',
   'no.disaster-twice': 'the upstream cluster is already lost',
-  'no.recovery-while-written': (writer) =>
-    `${writer} may still write to the downstream cluster: stop it first`,
+  'no.recovery-while-written': (writer) => (n) =>
+    `${n.process(writer)} may still write to the downstream cluster: stop it first`,
   'no.redo-elsewhere':
     'a redo log and syncpoints are valid only for the downstream that their changefeed wrote to',
   'no.redo-unpaused': (changefeed) => `${changefeed} is not paused: pause it, or run “disaster” first`,
@@ -301,8 +303,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.switchover-readers': 'readers cannot switch to the downstream cluster',
   'no.switchover-txn': 'a named transaction is still open: commit it or roll it back first',
   'no.bank': 'a named transaction works on accounts, and this scenario has no bank workload',
-  'no.txn-client': (process, all) =>
-    `${process} is not a client of a cluster with a bank workload; expected one of ${all}`,
+  'no.txn-client': (process, all) => (n) =>
+    `${n.process(process)} is not a client of a cluster with a bank workload; expected one of ${all}`,
   'no.txn': (txn) => `transaction ${txn} has not begun: run txnBegin txn=${txn} first`,
   'no.txn-name': (txn) => `the transaction name ${txn} has already been used: choose another name`,
   'no.txn-ended': (txn) => `transaction ${txn} has already been told to commit or roll back`,
@@ -318,8 +320,10 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     'after a switchover only the reverse changefeed can run: without BDR mode, replicating in both directions would loop every change',
   'no.in-bdr-mode':
     'in BDR mode exactly two changefeeds connect the clusters: they can be paused and resumed, but not changed',
-  'no.second-tool': (tool) => `${tool} is still running: only one backup or restore can run at a time`,
-  'no.tool-again': (tool) => `${tool} has been superseded by a later job: run its command again`,
+  'no.second-tool': (tool) => (n) =>
+    `${n.process(tool)} is still running: only one backup or restore can run at a time`,
+  'no.tool-again': (tool) => (n) =>
+    `${n.process(tool)} has been superseded by a later job: run its command again`,
   'no.raw-range': (key) => `expected a raw key, got the table record ${key}`,
   'no.restore-under-feed': (changefeed) =>
     `${changefeed} writes to the downstream cluster: a restore would overwrite its newer values with older ones`,
@@ -332,9 +336,10 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.target-before-start': 'ErrTargetTsBeforeStartTs: the changefeed would end before it starts',
   'no.redo': 'no changefeed has a redo log: set “redo” on a changefeed',
   'no.syncpoints': 'no changefeed writes syncpoints: set syncpointIntervalUs on a changefeed',
-  'no.disk': (process) => `the disk of ${process} is lost: add a new store, and remove this one`,
-  'no.store-given-up': (process) =>
-    `${process} was declared failed and is Tombstone: PD does not let it start again`,
+  'no.disk': (process) => (n) =>
+    `the disk of ${n.process(process)} is lost: add a new store, and remove this one`,
+  'no.store-given-up': (process) => (n) =>
+    `${n.process(process)} was declared failed and is Tombstone: PD does not let it start again`,
   'no.recovery-twice': 'an unsafe recovery is in progress',
   'no.store-failed': (store) => `PD still receives heartbeats from store ${store}: it has not failed`,
   'no.stores-named': 'specify the stores, as in stores=2,3',
@@ -358,8 +363,10 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.other-capture': 'there is no other capture',
   'no.owner': 'the captures have no owner',
   'no.drain-state': (id, state) => `TiCDC drains only normal changefeeds, and ${id} is in the state ${state}`,
-  'no.drain-owner': (process) => `TiCDC cannot drain the owner: let ${process} resign first`,
-  'no.capture-drained': (process) => `${process} is drained, and accepts no spans until it restarts`,
+  'no.drain-owner': (process) => (n) =>
+    `TiCDC cannot drain the owner: let ${n.process(process)} resign first`,
+  'no.capture-drained': (process) => (n) =>
+    `${n.process(process)} is drained, and accepts no spans until it restarts`,
   'no.spans-in-state': (changefeed, state) => `${changefeed} has no spans while it is ${state}`,
   'no.done-by-owner': 'the owner has not finished it',
   'no.saved-by-etcd': 'etcd has not saved it',
@@ -368,9 +375,9 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.rolling-end': 'not every store has restarted',
   'no.operator-kept': 'PD lost the operator when it lost its leader',
   'no.schema-to-copy': 'a schema change is in progress, so the tables cannot be copied',
-  'no.answer-yet': (process) => `${process} has not received a response yet`,
-  'no.answer-before-crash': (process) =>
-    `${process} went down before it received a response, so the result is unknown`,
+  'no.answer-yet': (process) => (n) => `${n.process(process)} has not received a response yet`,
+  'no.answer-before-crash': (process) => (n) =>
+    `${n.process(process)} went down before it received a response, so the result is unknown`,
   'no.sink': (problem) => problem,
   'no.downstream': 'there is no downstream cluster to replicate to',
   'no.changefeed': (changefeed) => `there is no changefeed ${JSON.stringify(changefeed)}`,
@@ -398,8 +405,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     'the bank workload needs the table bank.accounts, with its rows and its original columns',
   'no.last-column': (table) => `${table} must keep at least one column besides its primary key`,
   'no.more-ids': 'a run has at most 995 tables, with at most 250 columns each',
-  'no.sink-unreachable': (server) =>
-    `${server} is unreachable, and TiCDC connects to the sink before it creates or updates a changefeed`,
+  'no.sink-unreachable': (server) => (n) =>
+    `${n.process(server)} is unreachable, and TiCDC connects to the sink before it creates or updates a changefeed`,
   'no.sink-workers': (changefeed) =>
     `the sink of ${changefeed} has no worker-count; expected a mysql:// or tidb:// sink`,
   'no.whole-tables': (changefeed) =>
@@ -410,7 +417,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
 
   'no.message': (message) => `message ${message} is not in flight`,
   'no.message-arrives': (message) => `message ${message} will not arrive anyway`,
-  'no.message-sender': (from) => `${from} is down: its connection closes right after this message`,
+  'no.message-sender': (from) => (n) =>
+    `${n.process(from)} is down: its connection closes right after this message`,
   'no.message-twice': (label) =>
     `${label} travels on a stream that delivers each message once; only Raft messages can be duplicated`,
 
@@ -429,18 +437,20 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     `${action} at ${formatTimeToMs(at)}: the run lasts from 0 to ${formatTimeToMs(untilUs)}`,
 
   'no.fault': (id) => `no fault ${JSON.stringify(id)} is active`,
-  'no.link-to-itself': (process) => `both ends of the link are ${process}; expected two different processes`,
-  'no.talk': (from, to, through) =>
-    `${from} and ${to} talk only through ${through}; try the link between ${from} and ${through}`,
-  'no.disk-of': (process, all) => `${process} has no disk of its own; try ${all}`,
-  'no.store-fault': (process, all) =>
-    `this fault applies only to stores, and ${process} is not one; try ${all}`,
-  'no.target-fault': (process, all) =>
-    `this fault applies only to a changefeed’s database, queue or bucket, and ${process} is not one; ${all === '' ? 'this cluster has none' : `try ${all}`}`,
-  'no.target-error': (process, error, all) =>
-    `${process} cannot return the error ${error}; expected one of ${all}`,
-  'no.target-metadata': (process) =>
-    `${process} is a database, and does not receive metadata; expected on=all, rows or schema-changes`,
+  'no.link-to-itself': (process) => (n) =>
+    `both ends of the link are ${n.process(process)}; expected two different processes`,
+  'no.talk': (from, to, through) => (n) =>
+    `${n.process(from)} and ${n.process(to)} talk only through ${n.process(through)}; try the link between ${n.process(from)} and ${n.process(through)}`,
+  'no.disk-of': (process, all) => (n) =>
+    `${n.process(process)} has no disk of its own; try ${namesInList(all, n).join(', ')}`,
+  'no.store-fault': (process, all) => (n) =>
+    `this fault applies only to stores, and ${n.process(process)} is not one; try ${namesInList(all, n).join(', ')}`,
+  'no.target-fault': (process, all) => (n) =>
+    `this fault applies only to a changefeed’s database, queue or bucket, and ${n.process(process)} is not one; ${all === '' ? 'this cluster has none' : `try ${namesInList(all, n).join(', ')}`}`,
+  'no.target-error': (process, error, all) => (n) =>
+    `${n.process(process)} cannot return the error ${error}; expected one of ${all}`,
+  'no.target-metadata': (process) => (n) =>
+    `${n.process(process)} is a database, and does not receive metadata; expected on=all, rows or schema-changes`,
   'no.faults': (reason) =>
     `${reason}, nor any other; start one first, as in: fault id=f1 fault=slow-disk process=store-1`,
   'no.fault-twice': (id) => `a fault ${JSON.stringify(id)} is already active; heal it or use another ID`,

@@ -1,7 +1,6 @@
 import type { CaptureId, RegionId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
 import type { Ts } from '../ts.ts';
-import { formatTs } from '../ts.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Why a message did not arrive. */
@@ -134,20 +133,20 @@ export const serverWords: TranslationsFor<ServerSentences> = {
   'feed.set-by-operator': (state) => `${state} by the operator`,
   'feed.resumed-by-operator': 'resumed by the operator',
   'feed.updated': 'updated by the operator',
-  'feed.target-reached': (targetTs) => `its checkpoint has reached ${formatTs(targetTs)}`,
-  'feed.replicated-twice': (span, capture, other) =>
-    `${span} is replicated by ${capture ?? 'no capture'} and by ${other}`,
-  'feed.sink-failed': (capture, error) => `the sink on ${capture} gave up: ${error}`,
+  'feed.target-reached': (targetTs) => (n) => `its checkpoint has reached ${n.ts(targetTs)}`,
+  'feed.replicated-twice': (span, capture, other) => (n) =>
+    `${span} is replicated by ${capture === null ? 'no capture' : n.process(capture)} and by ${n.process(other)}`,
+  'feed.sink-failed': (capture, error) => (n) => `the sink on ${n.process(capture)} gave up: ${error}`,
   'feed.ddl-failed': (verb, table, error) => `${verb} on ${table} failed downstream: ${error}`,
   'feed.watermark-failed': (error) => `writing a watermark failed: ${error}`,
-  'feed.renamed-in': (from, to, ts) =>
-    `ErrSyncRenameTableFailed: ${from} is renamed to ${to} at ${formatTs(ts)}, and the filter matches only the new name; add the old one, and resume`,
-  'feed.renamed-twice': (table, ts) =>
-    `ErrHandleDDLFailed: the statement of ${formatTs(ts)} renames ${table} twice (ErrSnapshotTableNotFound); swap names in separate statements`,
-  'feed.start-collected': (startTs, safePoint) =>
-    `ErrStartTsBeforeGC: start ts ${formatTs(startTs)} is not above the GC safe point ${formatTs(safePoint)}`,
-  'feed.checkpoint-collected': (checkpoint, safePoint) =>
-    `ErrSnapshotLostByGC: its checkpoint ${formatTs(checkpoint)} is not above the GC safe point ${formatTs(safePoint)}`,
+  'feed.renamed-in': (from, to, ts) => (n) =>
+    `ErrSyncRenameTableFailed: ${from} is renamed to ${to} at ${n.ts(ts)}, and the filter matches only the new name; add the old one, and resume`,
+  'feed.renamed-twice': (table, ts) => (n) =>
+    `ErrHandleDDLFailed: the statement of ${n.ts(ts)} renames ${table} twice (ErrSnapshotTableNotFound); swap names in separate statements`,
+  'feed.start-collected': (startTs, safePoint) => (n) =>
+    `ErrStartTsBeforeGC: start ts ${n.ts(startTs)} is not above the GC safe point ${n.ts(safePoint)}`,
+  'feed.checkpoint-collected': (checkpoint, safePoint) => (n) =>
+    `ErrSnapshotLostByGC: its checkpoint ${n.ts(checkpoint)} is not above the GC safe point ${n.ts(safePoint)}`,
   'feed.checkpoint-too-old': (gcTtlUs) =>
     `ErrGCTTLExceeded: its checkpoint is older than the GC TTL of ${formatDuration(gcTtlUs)}`,
 };

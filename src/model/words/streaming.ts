@@ -1,4 +1,5 @@
-import type { RestartCause } from '../streaming/spec.ts';
+import type { ProcessId } from '../ids.ts';
+import type { RestartCause, RestartCulprit } from '../streaming/spec.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 
@@ -49,19 +50,19 @@ type EpochChoices = {
 
 /** Messages for the links of the chain from a late view to its root cause. */
 type ViewHolds = {
-  'late.waits': [view: string, process: string, us: number];
+  'late.waits': [view: string, process: ProcessId, us: number];
   'late.upstream': [view: string];
-  'late.busy': [view: string, process: string, rows: number, rowUs: number];
+  'late.busy': [view: string, process: ProcessId, rows: number, rowUs: number];
   'late.channel-full': [view: string];
   'late.lag-limit': [view: string, epochs: number];
-  'late.storage': [process: string, storage: string];
-  'late.network': [process: string];
-  'late.commit': [process: string, us: number];
+  'late.storage': [process: ProcessId, storage: ProcessId];
+  'late.network': [process: ProcessId];
+  'late.commit': [process: ProcessId, us: number];
   'late.commit-backlog': [checkpoints: number, commitUs: number, intervalUs: number];
   'late.merge': [view: string];
-  'late.down': [process: string];
-  'late.paused': [process: string];
-  'late.restart': [cause: RestartCause, culprit: string, us: number];
+  'late.down': [process: ProcessId];
+  'late.paused': [process: ProcessId];
+  'late.restart': [cause: RestartCause, culprit: RestartCulprit, us: number];
   'late.next': [];
   'late.feed': [changefeed: string, us: number];
   'late.truncated': [view: string, upstream: string];
@@ -75,9 +76,9 @@ type ViewHolds = {
 export type StreamRefusals = {
   'no.streaming': [];
   'no.stream': [stream: string, all: string];
-  'no.last-node': [process: string];
-  'no.registered': [process: string];
-  'no.compute-node': [process: string];
+  'no.last-node': [process: ProcessId];
+  'no.registered': [process: ProcessId];
+  'no.compute-node': [process: ProcessId];
   'no.actor': [view: string];
 };
 
@@ -154,22 +155,24 @@ export const streamWords: TranslationsFor<StreamSentences> = {
   'read.monotone': (epoch, before) =>
     `epoch ${epoch}: not below ${before}, which this session has read before`,
   'read.pinned': (epoch) => `epoch ${epoch}: this session has pinned it`,
-  'late.waits': (view, process, us) => `waiting for ${view} on ${process}, for ${formatDuration(us)}`,
+  'late.waits': (view, process, us) => (n) =>
+    `waiting for ${view} on ${n.process(process)}, for ${formatDuration(us)}`,
   'late.upstream': (view) => `${view} has not published a newer epoch`,
-  'late.busy': (view, process, rows, rowUs) =>
-    `${view} on ${process} has ${rows} ${rows === 1 ? 'row' : 'rows'} left to process, ${formatDuration(rowUs)} each`,
+  'late.busy': (view, process, rows, rowUs) => (n) =>
+    `${view} on ${n.process(process)} has ${rows} ${rows === 1 ? 'row' : 'rows'} left to process, ${formatDuration(rowUs)} each`,
   'late.channel-full': (view) => `the channel to ${view} is full`,
   'late.lag-limit': (view, epochs) => `${view} has reached the lag limit of ${epochs} epochs`,
-  'late.storage': (process, storage) => `${process} is waiting for ${storage}`,
-  'late.network': (process) => `a message from or to ${process} has not arrived`,
-  'late.commit': (process, us) => `waiting for a commit on ${process}, for ${formatDuration(us)}`,
+  'late.storage': (process, storage) => (n) => `${n.process(process)} is waiting for ${n.process(storage)}`,
+  'late.network': (process) => (n) => `a message from or to ${n.process(process)} has not arrived`,
+  'late.commit': (process, us) => (n) =>
+    `waiting for a commit on ${n.process(process)}, for ${formatDuration(us)}`,
   'late.commit-backlog': (checkpoints, commitUs, intervalUs) =>
     `has ${checkpoints} of its checkpoints queued: one is due every ${formatDuration(intervalUs)}, and a commit takes ${formatDuration(commitUs)}`,
   'late.merge': (view) => `waiting for ${view} to join the graph`,
-  'late.down': (process) => `${process} is down`,
-  'late.paused': (process) => `${process} is paused`,
-  'late.restart': (cause, culprit, us) =>
-    `restarting for ${formatDuration(us)}: ${restartCauseText(cause, culprit)}`,
+  'late.down': (process) => (n) => `${n.process(process)} is down`,
+  'late.paused': (process) => (n) => `${n.process(process)} is paused`,
+  'late.restart': (cause, culprit, us) => (n) =>
+    `restarting for ${formatDuration(us)}: ${restartCauseText(cause, n.process(culprit))}`,
   'late.next': 'waiting for the next checkpoint',
   'late.feed': (changefeed, us) =>
     `the latest watermark read from ${changefeed} arrived ${formatDuration(us)} ago`,
@@ -184,8 +187,9 @@ export const streamWords: TranslationsFor<StreamSentences> = {
     `${view} is ${epochs} epochs behind and will never catch up at this rate: each second of changes takes ${formatDuration(workUs)} to process`,
   'no.streaming': 'this scenario has no streaming cluster',
   'no.stream': (stream, all) => `there is no streaming cluster ${stream}; there are ${all}`,
-  'no.last-node': (process) => `${process} is the last compute node, so its views cannot be moved`,
-  'no.registered': (process) => `${process} is not registered with meta`,
-  'no.compute-node': (process) => `${process} is not a compute node`,
+  'no.last-node': (process) => (n) =>
+    `${n.process(process)} is the last compute node, so its views cannot be moved`,
+  'no.registered': (process) => (n) => `${n.process(process)} is not registered with meta`,
+  'no.compute-node': (process) => (n) => `${n.process(process)} is not a compute node`,
   'no.actor': (view) => `${view} has no running actor`,
 };

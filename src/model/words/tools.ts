@@ -1,5 +1,5 @@
+import type { ProcessId } from '../ids.ts';
 import type { Ts } from '../ts.ts';
-import { formatTs } from '../ts.ts';
 import type { BusyReason } from './clients.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 
@@ -16,7 +16,7 @@ export type RecoveryToolSentences = {
   'tool.no-redo-log': [storage: string];
   'tool.no-store': [];
   'tool.store-error': [error: string];
-  'tool.no-database': [server: string];
+  'tool.no-database': [server: ProcessId];
   'tool.duplicate-entry': [key: string];
   'tool.backup-exists': [storage: string];
   'tool.backup-locked': [storage: string];
@@ -33,19 +33,19 @@ export const recoveryToolWords: TranslationsFor<RecoveryToolSentences> = {
   'tool.not-a-syncpoint': (tso, newest) =>
     `expected the secondary_ts of a recent syncpoint, such as ${newest}, got ${tso}`,
   'tool.future': 'cannot set flashback timestamp to future time',
-  'tool.collected': (wanted, safePoint) =>
-    `snapshot is older than GC safe point ${formatTs(safePoint)}: the snapshot is at ${formatTs(wanted)}`,
-  'tool.no-inverse': (verb, table, ts, primaryTs) =>
-    `${verb} on ${table} at ${formatTs(ts)} was executed after the syncpoint at ${formatTs(primaryTs)}, and schema changes do not emit row changes, so undo has nothing to reverse`,
-  'tool.job-under-way': (verb, table, tso) =>
-    `Detected another DDL job at ${formatTs(tso)}, can't do flashback: ${verb} on ${table} ran while that syncpoint was written`,
-  'tool.drill-ddl': (ts) =>
-    `the log has a schema change at ${formatTs(ts)}, and after it the changefeed could not write its older rows: let the checkpoint pass it before a drill`,
+  'tool.collected': (wanted, safePoint) => (n) =>
+    `snapshot is older than GC safe point ${n.ts(safePoint)}: the snapshot is at ${n.ts(wanted)}`,
+  'tool.no-inverse': (verb, table, ts, primaryTs) => (n) =>
+    `${verb} on ${table} at ${n.ts(ts)} was executed after the syncpoint at ${n.ts(primaryTs)}, and schema changes do not emit row changes, so undo has nothing to reverse`,
+  'tool.job-under-way': (verb, table, tso) => (n) =>
+    `Detected another DDL job at ${n.ts(tso)}, can't do flashback: ${verb} on ${table} ran while that syncpoint was written`,
+  'tool.drill-ddl': (ts) => (n) =>
+    `the log has a schema change at ${n.ts(ts)}, and after it the changefeed could not write its older rows: let the checkpoint pass it before a drill`,
   'tool.sql-error': (error) => `the database returned error ${error}`,
   'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound: there is no redo log meta file in ${storage}`,
   'tool.no-store': 'the object store is not responding',
   'tool.store-error': (error) => `the object store returned ${error}`,
-  'tool.no-database': (server) => `${server} is not responding`,
+  'tool.no-database': (server) => (n) => `${n.process(server)} is not responding`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError: Error 1062: Duplicate entry ${key}`,
   'tool.backup-exists': (storage) => `backup meta file exists in ${storage}: choose another folder`,
   'tool.backup-locked': (storage) =>

@@ -1,4 +1,5 @@
 import type { StoreId } from '../ids.ts';
+import type { Names } from '../names.ts';
 import {
   WHOLE_CLUSTER,
   type Price,
@@ -183,6 +184,17 @@ export const triesWordsEn = {
 };
 
 export type TriesWords = typeof triesWordsEn;
+
+/** Returns `words` with the side effects that concern a process or a zone naming it by `names`. */
+export function triesWordsNaming(words: TriesWords, names: Names): TriesWords {
+  return {
+    ...words,
+    down: (process) => words.down(names.process(process)),
+    drained: (process) => words.drained(names.process(process)),
+    added: (process) => words.added(names.process(process)),
+    leaderRule: (zone, where) => words.leaderRule(names.bareZone(zone), where),
+  };
+}
 
 export function describePrice(price: Price, words: TriesWords): string {
   switch (price.is) {

@@ -15,15 +15,14 @@ import type { Alternatives } from './source.ts';
 /** Returns the mitigations that were only simulated: their ranking, the others by name, and the runbook of the best one. */
 export function alternativeBlocksOf({ report, scenario, names }: Alternatives, say: Phrases): Block[] {
   const { tries, search } = report;
-  const { language, postmortem } = say.source;
+  const { postmortem } = say.source;
   const own = say.words.alternatives;
-  const { columns, scaleInColumn, timedSentences } = language.tries;
+  const { columns, scaleInColumn, timedSentences } = say.tries;
   const words = {
-    ...language.tries,
+    ...say.tries,
     ...timedSentences((ms) => say.time(Math.round((report.incidentAtMs + ms) * US_PER_MS))),
     columns: { ...columns, recovered: own.fromStart(columns.recovered), whole: own.fromStart(columns.whole) },
     scaleInColumn: own.fromStart(scaleInColumn),
-    costs: (parts: readonly string[]) => say.named(language.tries.costs(parts)),
   };
   const nameOfCommand = (command: ScenarioCommand) => {
     const fault = postmortem.incidents
@@ -66,7 +65,7 @@ export function alternativeBlocksOf({ report, scenario, names }: Alternatives, s
         each.barred === null
           ? nameOf(each)
           : own.barred(nameOf(each), words.barred[each.barred](report.cdcSystem)),
-        ...cellsOfTry({ ...each, barred: null }, report, words, tell).map((cell) => say.named(cell)),
+        ...cellsOfTry({ ...each, barred: null }, report, words, tell),
       ]),
     },
     ...[...unlisted, ...(search === null || search.untried === 0 ? [] : [words.untried(search.untried)])].map(

@@ -21,7 +21,7 @@ function followUpTextOf(followUp: FollowUp, say: Phrases): string {
       return words.stopped[followUp.state](
         say.processes(followUp.processes),
         followUp.processes.length,
-        say.source.language.nameOfZone(followUp.zone),
+        say.names.bareZone(followUp.zone),
       );
     case 'upstream-lost':
     case 'verify-data':
@@ -44,7 +44,7 @@ function followUpTextOf(followUp: FollowUp, say: Phrases): string {
     case 'side-effect': {
       const { price } = followUp;
       return words[price.is === 'dropped' || price.is === 'added' ? 'permanent' : 'rollBack'](
-        say.named(describePrice(price, tries)),
+        describePrice(price, say.tries),
       );
     }
     case 'slower': {

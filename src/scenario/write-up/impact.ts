@@ -135,7 +135,7 @@ function availabilityOf({ writes }: Incident, say: Phrases): string {
       keys: say.keys(outage.keys),
       isUpperBound: outage.keys !== 'all' && (typeof outage.keys === 'number' || outage.keys.length > 1),
       clients: outage.clients,
-      zones: outage.zones.map(say.source.language.nameOfZone),
+      zones: outage.zones.map(say.names.bareZone),
       periods: outage.periods,
       isOpen: outage.isOpen,
     });

@@ -1,10 +1,12 @@
-import { withDisplayNames, withZonesNamed } from '../../model/log.ts';
+import { displayNames, type Names } from '../../model/names.ts';
 import type { Incident, KeyScope, RootCause, Step } from '../../model/postmortem.ts';
 import { formatDuration, US_PER_MIN, US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
+import type { TraceEvent } from '../../model/trace.ts';
 import { formatRoundedMs } from '../../model/words/amounts.ts';
 import { capitalized } from '../../model/words/capitalized.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import type { Statement } from '../../model/words/index.ts';
+import { triesWordsNaming, type TriesWords } from '../../model/words/tries.ts';
 import type { WriteUpWords } from '../../model/words/write-up.ts';
 import { MINUTES_FROM_US } from '../../axis/time.ts';
 import { cdcSystemOf } from '../actions/missing-command.ts';
@@ -22,10 +24,17 @@ function isFault(says: Step['says']): says is FaultStatement {
 /** Words the times, names and commands that all sections of one incident report share. */
 export class Phrases {
   readonly words: WriteUpWords;
+  readonly names: Names;
+  /** The words for mitigations and their side effects. */
+  readonly tries: TriesWords;
   readonly cdcSystem: ReturnType<typeof cdcSystemOf>;
 
   constructor(readonly source: WriteUpSource) {
     this.words = source.language.words;
+    const { nameWords } = source.language;
+    // A report is read without the page's tooltips, so its timestamps have the full form.
+    this.names = { ...displayNames(source.scenario, nameWords), ts: nameWords.fullTs };
+    this.tries = triesWordsNaming(source.language.tries, this.names);
     this.cdcSystem = cdcSystemOf(source.scenario);
   }
 
@@ -53,14 +62,12 @@ export class Phrases {
     return this.duration(ms * US_PER_MS);
   }
 
-  /** Replaces the IDs of servers and zones in a text with their display names. */
-  named(text: string): string {
-    const { scenario, language } = this.source;
-    return withDisplayNames(withZonesNamed(text, scenario.cluster.azs, language.nameOfZone));
+  tell(statement: Statement): string {
+    return this.source.language.tell(statement, this.names);
   }
 
-  tell(statement: Statement): string {
-    return this.named(this.source.language.tell(statement));
+  tellEvent(event: TraceEvent): string {
+    return this.source.language.tellEvent(event, this.names);
   }
 
   keys(scope: KeyScope): string {
@@ -78,30 +85,31 @@ export class Phrases {
       .flatMap((id) => storeOf(id) ?? [])
       .map(Number)
       .sort((a, b) => a - b);
-    const others = ids.filter((id) => storeOf(id) === undefined).map((id) => this.named(id));
+    const others = ids.filter((id) => storeOf(id) === undefined).map(this.names.process);
     return this.words.list([...(stores.length === 0 ? [] : [this.stores(stores)]), ...others]);
   }
 
   /** Describes the repair of a fault, in the imperative. */
   repair(fault: FaultStatement): string {
     const { repair } = this.words;
+    const { process } = this.names;
     switch (fault[0]) {
       case 'fault.link-cut':
       case 'fault.link-slow':
       case 'fault.link-lossy':
-        return this.named(repair.link(fault[1], fault[2]));
+        return repair.link(process(fault[1]), process(fault[2]));
       case 'fault.disk-slow':
       case 'fault.disk-lies':
       case 'fault.disk-stalled':
-        return this.named(repair.disk(fault[1]));
+        return repair.disk(process(fault[1]));
       case 'fault.zone-cut-off':
-        return repair.zone(this.source.language.nameOfZone(fault[1]));
+        return repair.zone(this.names.bareZone(fault[1]));
       case 'fault.clock-skewed':
-        return this.named(repair.clock(fault[1]));
+        return repair.clock(process(fault[1]));
       case 'fault.worker-stalled':
-        return this.named(repair.worker(fault[1], fault[2]));
+        return repair.worker(process(fault[1]), fault[2]);
       case 'fault.target-error':
-        return this.named(repair.target(fault[1]));
+        return repair.target(process(fault[1]));
     }
   }
 
@@ -124,9 +132,9 @@ export class Phrases {
       case 'do.kill':
       case 'do.pause':
       case 'do.terminate':
-        return happened[says[0]](this.named(says[1]));
+        return happened[says[0]](this.names.process(says[1]));
       case 'do.kill-zone':
-        return happened[says[0]](this.source.language.nameOfZone(says[1]));
+        return happened[says[0]](this.names.bareZone(says[1]));
       case 'do.lose-disk':
       case 'do.set-load':
       case 'do.hot-region':
@@ -149,11 +157,13 @@ export class Phrases {
     return [...groups.values()].flatMap(([first, ...others]) => {
       if (first === undefined) return [];
       const processes = [first, ...others].flatMap((step) => stoppedBy(step) ?? []);
-      const says =
+      const text =
         others.length === 0
-          ? first.says
-          : ([first.says[0] === 'do.kill' ? 'do.kill' : 'do.pause', this.processes(processes)] as const);
-      return { text: this.trigger({ ...first, says }), at: first.command.at };
+          ? this.trigger(first)
+          : this.words.happened[first.says[0] === 'do.kill' ? 'do.kill' : 'do.pause'](
+              this.processes(processes),
+            );
+      return { text, at: first.command.at };
     });
   }
 

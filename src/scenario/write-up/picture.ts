@@ -82,8 +82,8 @@ function svgOf(
   const words: TrackWords = {
     labels: { ...language.trackLabels, ...(!showsClocks && { storesNote: '', clock: '' }) },
     say: (statement) => withoutSecretsInText(textOf(statement)),
-    event: (event) => withoutSecretsInText(say.named(language.tellEvent(event))),
-    zone: ({ id }) => language.nameOfZone(id),
+    event: (event) => withoutSecretsInText(say.tellEvent(event)),
+    zone: ({ id }) => say.names.bareZone(id),
   };
   const options = { words, origin: postmortem.origin, footnote: say.words.notice.label, width: size.width };
   const natural = layoutTracks(tracks, options);

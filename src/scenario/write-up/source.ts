@@ -1,3 +1,4 @@
+import type { NameWords, Names } from '../../model/names.ts';
 import type { Postmortem } from '../../model/postmortem.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
@@ -26,12 +27,12 @@ export interface WriteUpLanguage {
   readonly words: WriteUpWords;
   readonly tries: TriesWords;
   readonly trackLabels: TrackLabels;
-  readonly tell: (statement: Statement) => string;
-  readonly tellEvent: (event: TraceEvent) => string;
+  readonly nameWords: NameWords;
+  readonly tell: (statement: Statement, names: Names) => string;
+  readonly tellEvent: (event: TraceEvent, names: Names) => string;
   readonly describeRule: (id: string) => string;
   /** The scenario's title, translated if it is a built-in one. */
   readonly title: string;
-  readonly nameOfZone: (id: string) => string;
 }
 
 /** A finished comparison of mitigations for the same incident. */

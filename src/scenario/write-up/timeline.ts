@@ -58,9 +58,9 @@ function observationOf(entry: Observation, say: Phrases): string {
   const words = say.words.timeline;
   switch (entry.is) {
     case 'event':
-      return say.named(eventTextOf(entry.event, say));
+      return eventTextOf(entry.event, say);
     case 'old-lease-expired':
-      return words.oldLeaseExpired(say.named(entry.process));
+      return words.oldLeaseExpired(say.names.process(entry.process));
     case 'elected':
       return words.elected(say.words.regions(entry.regions), say.stores(entry.stores));
     case 'scheduled':
@@ -83,22 +83,26 @@ function observationOf(entry: Observation, say: Phrases): string {
 /** Words an event as the log does, but without what only the log's reader needs: revisions, incarnations and stream prefixes. */
 function eventTextOf(event: TraceEvent, say: Phrases): string {
   const words = say.words.timeline;
-  const { tellEvent } = say.source.language;
+  const { process } = say.names;
   switch (event.kind) {
     case 'pd.elected':
-      return words.pdElected(event.pd);
+      return words.pdElected(process(event.pd));
     case 'capture.registered':
     case 'capture.session-lost':
     case 'owner.elected':
-      return tellEvent({ ...event, capture: event.process });
+      return say.tellEvent({ ...event, capture: event.process });
     case 'stream.restarting':
-      return words.viewsRestart(say.words.subjects('view', event.views), event.cause, event.culprit);
+      return words.viewsRestart(say.words.subjects('view', event.views), event.cause, process(event.culprit));
     case 'stream.moved':
-      return words.viewMoved(say.words.subjects('view', [event.view]), event.from, event.to);
+      return words.viewMoved(
+        say.words.subjects('view', [event.view]),
+        process(event.from),
+        process(event.to),
+      );
     case 'stream.log-lost':
       return words.viewLostLog(say.words.subjects('view', [event.view]), event.upstream);
     default:
-      return tellEvent(event);
+      return say.tellEvent(event);
   }
 }
 

@@ -1,4 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
+import { processName } from '../base/server-name.ts';
 import { isOneClickAction, type OfferedMenuAction } from '../offers/offer.ts';
 import { processDisplayName } from '../offers/process-offers.ts';
 import { menu as inEnglish } from '../strings/en/menu.ts';
@@ -106,7 +107,7 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
     case 'removeChangefeed':
       return ['', names[action.do]];
     case 'moveSpan':
-      return [moveSpan(say.story.process(action.to)), detail];
+      return [moveSpan(processName(action.to)), detail];
     case 'setReads':
     case 'read':
       return [lines.reads, detail];

@@ -6,6 +6,7 @@ import { localizedStorySearch } from '../base/story-search.ts';
 import type { Controller } from '../state/controller.ts';
 import { usePage } from '../state/context.ts';
 import { isRunReady } from '../state/store.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { type CommandPaletteRow, mergeRepeatedRows, searchTextOfPaletteRow } from './palette-rows.ts';
 import { parseTypedAction } from './form/field-texts.ts';
@@ -163,6 +164,7 @@ function TypedRow({
   checksAtOnce: boolean;
   onTyped: ((turn: Controller, action: Action) => void) | null;
 }) {
+  const names = useNames();
   const page = usePage();
   const [refused, setRefused] = useState<{ text: string; why: string } | null>(null);
   const isAsking = useRef(false);
@@ -171,7 +173,7 @@ function TypedRow({
   useEffect(() => {
     if (!isChecked || !action.ok || !isRunReady(page.store.getState())) return;
     fetchActionRefusals(page, [action.value]).then(
-      ([why]) => setRefused(why ? { text, why: tell(why) } : null),
+      ([why]) => setRefused(why ? { text, why: tell(why, names) } : null),
       page.crashed,
     );
   }, [page, text, action, isChecked]);

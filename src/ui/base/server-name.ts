@@ -1,17 +1,22 @@
 import { parseStoreId } from '../../model/ids.ts';
 import type { ProcessId, StoreId } from '../../model/ids.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import { processDisplayName, briefProcessName } from '../../model/names.ts';
 import { sentenceCase } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
 
-/** Returns a process's display name for the start of a line: "Store 3", "Capture A". An id without a display name is returned unchanged. */
-export function serverName(process: ProcessId): string {
-  return withDisplayNames(process) === process ? process : capitaliseWithServerNames(process);
+/** Returns a process's display name in the page's language: "store 3", "downstream store 101". */
+export function processName(process: ProcessId): string {
+  return processDisplayName(process, say.names);
 }
 
-/** Formats text as a line of its own: with display names for servers, and capitalised unless it begins with an id such as `client-1`. */
-export function capitaliseWithServerNames(words: string): string {
-  const displayText = withDisplayNames(words);
-  return /^[a-z]+[-.]\w/.test(displayText) ? displayText : sentenceCase(displayText);
+/** Returns a process's name as the title of a card or a lane: "Store 3", "Capture A", "pd-1". */
+export function serverName(process: ProcessId): string {
+  return asLine(briefProcessName(process));
+}
+
+/** Capitalizes text that stands on a line of its own, unless it begins with an ID such as `client-1`. */
+export function asLine(text: string): string {
+  return /^[a-z]+[-.]\w/.test(text) ? text : sentenceCase(text);
 }
 
 /** Returns the store id of a process; 0 if the process is not a store of the upstream cluster. */

@@ -1,9 +1,9 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { withDisplayNames } from '../../model/log.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
 import { StoryDiagram } from '../pictures/story-diagram.tsx';
+import { useNames } from '../state/use-names.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
@@ -67,6 +67,7 @@ function CauseMark({
   share: number;
   isBroken: boolean;
 }): ReactNode {
+  const names = useNames();
   switch (cause.is) {
     case 'picture': {
       const picture = cause.pictures[Math.floor(share * (cause.pictures.length - 1))];
@@ -77,7 +78,7 @@ function CauseMark({
     case 'words':
       return (
         <p className="breaking-words">
-          {cause.says === null ? say.breaking.noViolation : sentenceCase(withDisplayNames(tell(cause.says)))}
+          {cause.says === null ? say.breaking.noViolation : sentenceCase(tell(cause.says, names))}
         </p>
       );
   }
@@ -85,11 +86,12 @@ function CauseMark({
 
 /** Shows the chain of waits from a changefeed's checkpoint down through everything that it waits for. */
 function WaitChainPicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
+  const names = useNames();
   return (
     <ol className="breaking-line" data-stuck={isStuck || undefined}>
       <li>{isStuck ? say.breaking.stuckOn : say.breaking.follows}</li>
       {legs.map((statement) => (
-        <li key={statement.join()}>{withDisplayNames(tell(statement))}</li>
+        <li key={statement.join()}>{tell(statement, names)}</li>
       ))}
     </ol>
   );

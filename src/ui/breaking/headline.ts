@@ -1,7 +1,7 @@
 import type { ForkExplanation, TimedViolation } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { say, translateCheck } from '../strings/index.ts';
-import { KeyValueFormatter, stripQuoteMarks } from './fork/quotes.ts';
+import { KeyValueFormatter } from './fork/quotes.ts';
 import type { BrokenRuleResult } from './run-both.ts';
 
 /**
@@ -23,9 +23,7 @@ function violationWords(
   if (receipt?.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
   if (receipt?.found.label === 'copiedSum' && receipt.holds === false)
     return say.breaking.tornSum(String(receipt.found.value), String(receipt.promised.value));
-  return say.damage(violation.says, translateCheck(violation.check, guarantee), (key) =>
-    stripQuoteMarks(quotes.key(key)),
-  );
+  return say.damage(violation.says, translateCheck(violation.check, guarantee), (key) => quotes.key(key));
 }
 
 /** Returns how many stores had lost their disks by the last unsafe recovery before the violation. */

@@ -5,7 +5,7 @@ import { runWithAndWithoutRule } from './run-both.ts';
 import type { BrokenRuleResult } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
-import { tell } from '../strings/index.ts';
+import { tell, namesOf } from '../strings/index.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../../scenario/rules/with-and-without.ts';
@@ -80,7 +80,7 @@ export async function computeBrokenRule(
   if (runResult.ok) last = { key, both: runResult.value };
   if (signal.aborted) return;
   if (isPicture && runResult.ok) return report({ both: runResult.value });
-  if (!runResult.ok) return report({ error: tell(runResult.error) });
+  if (!runResult.ok) return report({ error: tell(runResult.error, namesOf(scenario)) });
   const comparison = runResult.value;
   store.setState({
     brokenRun: comparison && {

@@ -8,7 +8,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isOneClickAction, type OfferedOneClickAction } from '../offers/offer.ts';
 import { allOfferedActions } from '../offers/offers.ts';
 import { commandLabel } from '../narration/command-labels.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { cityName } from '../base/city-name.ts';
 
 /** The chips that can be dropped on the builder's timeline, each with the actions and faults that it offers. `more` opens a search instead. */
@@ -63,7 +63,9 @@ export function faultChipMenuItems(
     ...judged
       .filter(({ impossible }) => impossible === '')
       .map(({ action, words }) => makeAddItem(action, words)),
-    ...steps.map((action) => makeAddItem(action, commandLabel({ at, ...action }, scenario.commands))),
+    ...steps.map((action) =>
+      makeAddItem(action, commandLabel({ at, ...action }, scenario.commands, namesOf(frame))),
+    ),
   ];
 }
 

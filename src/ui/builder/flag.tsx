@@ -4,6 +4,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { TimeAxis } from '../chart/chart.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { useNames } from '../state/use-names.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
@@ -88,7 +89,8 @@ export function FlagMenuItems({ index, at, onMove }: CommandProps & { at: SimTim
 
 /** Returns why the run refused the command at `index`, or undefined if it did not. */
 function useRefusal(index: number): string | undefined {
+  const names = useNames();
   const marks = useUi((state) => state.marks);
   const mark = marks.find(({ kind, command }) => kind === 'refused' && command === index);
-  return mark === undefined ? undefined : tell(mark.says);
+  return mark === undefined ? undefined : tell(mark.says, names);
 }

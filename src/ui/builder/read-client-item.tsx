@@ -6,10 +6,9 @@ import { shownZones } from '../../scenario/builder/distances.ts';
 import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import type { ReadsWorkload } from '../../scenario/workloads/reads.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
 import { briefDuration, bytes } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { Select } from '../widgets/controls.tsx';
 import { PopoverButton } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
@@ -105,7 +104,7 @@ function Controls({ reader }: { reader: ReadsWorkload }) {
           className="field"
           value={zoneOfReader(scenario, reader)}
           options={shownZones(scenario).map((zone) => zone.id)}
-          labelOf={(zone) => zoneNameIn(scenario.cluster, zone)}
+          labelOf={(zone) => namesOf(scenario).bareZone(zone)}
           onChange={(zone) => session.edit({ do: 'moveReader', reader: id, zone })}
         />
       </label>

@@ -3,7 +3,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { commandAt } from '../narration/side-effects.ts';
 import { seekTo } from '../state/spare-runs.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 
 type Engine = Pick<SpareEngine, 'load' | 'seek' | 'signal'>;
 
@@ -24,7 +24,7 @@ export async function describeNewlyRefused(
     ({ command }) => !earlier.some((each) => isDeepEqual(each.command, command)),
   );
   if (first === undefined) return null;
-  const why = tell(first.says);
+  const why = tell(first.says, namesOf(after));
   return say.sideEffects.impossible(commandAt(first.command, after), why, others.length);
 }
 

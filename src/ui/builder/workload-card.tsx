@@ -8,9 +8,9 @@ import {
   threadCountOf,
 } from '../../scenario/builder/load.ts';
 import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './value-steps.ts';
-import { zoneName, zoneNameIn } from '../base/zone-name.ts';
+import { zoneName } from '../base/zone-name.ts';
 import { cityName } from '../base/city-name.ts';
 import { Select } from '../widgets/controls.tsx';
 import { useBuilder } from './context.ts';
@@ -67,7 +67,7 @@ export function WorkloadCard() {
             className="field"
             value={cluster.clientAz}
             options={zones.map(({ id }) => id)}
-            labelOf={(zone) => zoneNameIn(cluster, zone)}
+            labelOf={(zone) => namesOf({ cluster }).bareZone(zone)}
             onChange={(zone) => session.edit({ do: 'clients', zone })}
           />
         </label>

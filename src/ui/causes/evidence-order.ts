@@ -5,12 +5,12 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
+import { formatShortTs } from '../../model/ts.ts';
 import { matchViolation } from '../../model/words/violations/cases.ts';
 import type { ViolationTable } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { inconclusiveEvidence } from './evidence-data.ts';
 import type { EvidenceValue, EvidenceValueLabel, ValueComparisonEvidence } from './evidence-data.ts';
-import { shortTs } from '../strings/format.ts';
 
 /** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
 interface Order {
@@ -146,7 +146,7 @@ export function orderOrProgressEvidence(
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const displayValue = (value: number | null) =>
-    value === null || order.isPlain ? value : shortTs(value as Ts);
+    value === null || order.isPlain ? value : formatShortTs(value as Ts);
   const expectedValue: EvidenceValue = { label: order.labels[0], at: null, value: displayValue(bound) };
   const observedValue: EvidenceValue = { label: order.labels[1], at: nextAt, value: displayValue(next) };
   if (bound === null || next === null) return inconclusiveEvidence(expectedValue, observedValue);

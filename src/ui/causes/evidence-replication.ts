@@ -2,7 +2,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { parseAccountBalance } from '../../model/short-sql.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import { formatTs, shortenTimestampsInText, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { TS_MAX, TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { valueEqualityEvidence } from './evidence-data.ts';
 import type { KeyComparisonRow, RowComparisonEvidence, ValueComparisonEvidence } from './evidence-data.ts';
@@ -88,10 +88,10 @@ function rowOfVersions(
   copy: Write | undefined,
   value: string | null,
 ): KeyComparisonRow {
-  const promised = shortenTimestampsInText(formatTs(ts));
+  const promised = formatShortTs(ts);
   if (copy === undefined) return { key, promised, found: null, status: 'missing' };
   return copy.sourceTs < ts
-    ? { key, promised, found: shortenTimestampsInText(formatTs(copy.sourceTs)), status: 'stale' }
+    ? { key, promised, found: formatShortTs(copy.sourceTs), status: 'stale' }
     : { key, promised: value, found: value, status: 'equal' };
 }
 

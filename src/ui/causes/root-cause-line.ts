@@ -1,12 +1,11 @@
 import type { Cause } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
-import { withDisplayNames } from '../../model/log.ts';
-import { describeCause, replaceNodeIds } from '../base/cause-text.ts';
 import { regionsById } from '../base/lookup.ts';
+import { processName } from '../base/server-name.ts';
 import { shortKey } from '../base/short-text.ts';
 import { briefDuration } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import type { ReplicaCellMark } from './cell-mark.tsx';
 
 /** The line drawn from something that is stuck to the root cause of the wait, with the lock involved, if any. */
@@ -24,10 +23,7 @@ export interface RootCauseLine {
 
 export function lineToRootCause(frame: Frame, cause: Cause): RootCauseLine {
   const { says, who } = cause;
-  const names = [
-    describeCause(says, frame),
-    ...(who.length === 0 ? [] : [withDisplayNames(replaceNodeIds(who.join(', ')))]),
-  ];
+  const names = [tell(says, namesOf(frame)), ...(who.length === 0 ? [] : [who.map(processName).join(', ')])];
   return { names, ends: who, lock: lockOf(frame, cause) };
 }
 

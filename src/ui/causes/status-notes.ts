@@ -1,13 +1,11 @@
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import { computeNodeNumberOf } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { isUpstreamLost } from '../base/playable.ts';
-import { withZoneNames } from '../base/zone-name.ts';
 import { briefDuration } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { reconnectingLinks, messagesBehindCut } from './backlogs.ts';
 import { isRepairWait, storeWarningStates, timersOfProcesses } from './process-states.ts';
 import type { StoreWarningState } from './process-states.ts';
@@ -35,7 +33,7 @@ export interface StatusNote {
 export function statusNotesInFrame(frame: Frame): StatusNote[] {
   const faults = summed(frame.faults.map(({ says }) => says)).flatMap((statement): StatusNote[] => {
     const drawn = drawnAs(statement, messagesBehindCut(statement, frame));
-    const sentence = endpointName(tell(statement), frame);
+    const sentence = tell(statement, namesOf(frame));
     const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(statement))?.id;
     return drawn === null ? [] : [{ id: sentence, fault, isOneWay: false, region: 0, sentence, ...drawn }];
   });
@@ -84,7 +82,7 @@ export function activeFaultLabels(frame: Frame): string[] {
   };
   const faults = summed(frame.faults.map(({ says }) => says)).map((statement) => {
     const drawn = drawnAs(statement);
-    if (drawn === null) return nameOf(tell(statement));
+    if (drawn === null) return tell(statement, namesOf(frame));
     const { region = 0 } = drawn;
     return noteTextWithLocation(
       drawn,
@@ -163,7 +161,7 @@ function stoppedOf(frame: Frame): StatusNote[] {
 }
 
 export function endpointName(end: string, frame: Frame): string {
-  return end.startsWith('r-store-') ? say.story.process(end) : withDisplayNames(withZoneNames(end, frame));
+  return namesOf(frame).process(end);
 }
 
 /** Merges faults: delays of one disk or link are summed, and other duplicates are dropped. */

@@ -15,7 +15,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { startComparison } from '../state/start-comparison.ts';
 import type { UiState } from '../state/store.ts';
 import { seconds } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { CodeInput, Button } from '../widgets/controls.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { Progress } from '../widgets/progress.tsx';
@@ -187,7 +187,9 @@ function SideOutcome({ side: { scenario, report } }: { side: ComparedRunResult }
       )}
       <span className="min-w-[240px] flex-1 text-xs text-ink-2">
         {first === undefined
-          ? describeOutcome(outcome).map(tell).join(say.story.space)
+          ? describeOutcome(outcome)
+              .map((each) => tell(each, namesOf(scenario)))
+              .join(say.story.space)
           : say.compare.firstAt(formatTimeToMs(first.atMs * US_PER_MS), first.words)}
       </span>
     </>

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { GOAL_MET_CHECK_ID, runsGivenScenarioUnchanged } from '../../hunt/index.ts';
 import type { CountsByName, TrialSummary, FailingTrial, HuntPlan, HuntState } from '../../hunt/index.ts';
 import { formatTimeToMs } from '../../model/time.ts';
+import { useNames } from '../state/use-names.ts';
 import { usesRandomScenarios } from './session.ts';
 import type { HuntSessionState } from './session.ts';
 import { shrunkCommandRows } from './command-rows.ts';
@@ -119,6 +120,7 @@ export function ShrinkProgressCard({
   state: HuntState;
   actions: CountsByName;
 }) {
+  const names = useNames();
   const words = say.hunt.shrink;
   if (find === null || shrunk === null)
     return (
@@ -143,13 +145,15 @@ export function ShrinkProgressCard({
                 key={row.index}
                 data-is={row.is}
                 data-decisive={(row.is === 'kept' && row.command.at === futures?.inevitable?.at) || undefined}
-                title={commandLabel(row.command, commands)}
+                title={commandLabel(row.command, commands, names)}
               >
                 <span className="num">{formatTimeToMs(row.command.at)}</span>
                 {row.is === 'kept' ? (
-                  <b className="min-w-0 wrap-anywhere font-semibold">{commandLabel(row.command, commands)}</b>
+                  <b className="min-w-0 wrap-anywhere font-semibold">
+                    {commandLabel(row.command, commands, names)}
+                  </b>
                 ) : (
-                  <del className="truncate">{commandLabel(row.command, commands)}</del>
+                  <del className="truncate">{commandLabel(row.command, commands, names)}</del>
                 )}
               </li>
             ),
@@ -215,6 +219,7 @@ function Blame({ find, plan }: { find: FailingTrial; plan: HuntPlan }) {
 }
 
 export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSessionState }) {
+  const names = useNames();
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
   const statement = picture?.says ?? finding?.says ?? null;
@@ -223,7 +228,7 @@ export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSe
     finding?.check === GOAL_MET_CHECK_ID && goal.on === 'lag'
       ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
       : finding?.words;
-  const description = statement === null ? findingText : tell(statement);
+  const description = statement === null ? findingText : tell(statement, names);
   return (
     <Card
       number={3}

@@ -17,7 +17,7 @@ import { formatTimeToMs } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { equalColumnScale } from '../chart/time-scale.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { commandEffectLanes } from './command-rows.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 
@@ -146,7 +146,7 @@ function Plot({
                   data-left={left > 60 || undefined}
                   style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
                 >
-                  {commandLabel(command, scenario.commands)}
+                  {commandLabel(command, scenario.commands, namesOf(scenario))}
                 </span>
               </li>
             );

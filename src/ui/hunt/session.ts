@@ -14,7 +14,7 @@ import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
 import { tabStorage } from '../storage/storage.ts';
-import { tell } from '../strings/index.ts';
+import { tell, namesOf } from '../strings/index.ts';
 import { replayForFailurePicture } from './failure-picture.ts';
 import type { FailurePicture } from './failure-picture.ts';
 
@@ -203,7 +203,7 @@ export class HuntSession {
     this.save();
     try {
       const huntResult = await hunt(plan, runJobs, onState);
-      if (!huntResult.ok) throw new Error(tell(huntResult.error));
+      if (!huntResult.ok) throw new Error(tell(huntResult.error, namesOf(null)));
     } catch (error) {
       if (this.job === job) this.fail(error);
     } finally {

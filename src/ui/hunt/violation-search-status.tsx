@@ -1,5 +1,6 @@
 import type { FailingRun, HuntState } from '../../hunt/index.ts';
 import { formatTimeToMs } from '../../model/time.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 
@@ -15,6 +16,7 @@ interface HarmProps {
  * target can see, or says that none was found.
  */
 export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmProps) {
+  const names = useNames();
   const { harm } = state;
   if (harm === null) return null;
   const words = say.hunt.harm;
@@ -29,7 +31,7 @@ export function VisibleViolationSearchStatus({ state, isWorking, onOpen }: HarmP
           <p>
             {words.found(violatingRun.scenario.commands.length, formatTimeToMs(violatingRun.finding.at))}{' '}
             <b className="text-accent font-semibold">
-              {tell(violatingRun.finding.says ?? violatingRun.finding.words)}
+              {tell(violatingRun.finding.says ?? violatingRun.finding.words, names)}
             </b>
           </p>
           <Button onClick={() => onOpen(violatingRun)}>{words.watch}</Button>

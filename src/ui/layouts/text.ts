@@ -5,8 +5,7 @@ import { minMaxOf } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { isImportedLayout } from '../../scenario/layouts/layout.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say, translateStory } from '../strings/index.ts';
+import { say, translateStory, namesOf } from '../strings/index.ts';
 import type { LayoutColumn } from './columns.ts';
 import { pastedClusterStore } from '../state/pasted-cluster.ts';
 
@@ -176,5 +175,5 @@ export function zoneNameInLayout(cluster: ScenarioDoc['cluster'], zone: string):
     az === zone && realId !== undefined ? realId : [],
   );
   const [name, ...others] = new Set(pasted.map((id) => zoneOfStore.get(id)));
-  return name && others.length === 0 ? name : zoneNameIn(cluster, zone);
+  return name && others.length === 0 ? name : namesOf({ cluster }).bareZone(zone);
 }

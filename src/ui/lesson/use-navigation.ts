@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent } from 'react';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { asLine } from '../base/server-name.ts';
 import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage } from '../state/context.ts';
 import { goToLessonStop, markFinishedIfLast } from '../state/lesson-moves.ts';
@@ -10,7 +10,7 @@ import {
   timedLessonStopsOf,
   type Lesson,
 } from '../state/lesson.ts';
-import { say, translateStory } from '../strings/index.ts';
+import { say, translateStory, namesOf } from '../strings/index.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 import { isSpaceAfterClick, isSpaceForControl } from '../base/space-key.ts';
 
@@ -88,7 +88,7 @@ function labelOf(lesson: Lesson, last: string): string {
   if (button !== '') return translateStory(lesson.run.id, button);
   if (stop === undefined || next === undefined) return lesson.endsPath === true ? say.lesson.openPage : last;
   return lesson.isFromCaptions
-    ? capitaliseWithServerNames(playButtonLabel(lesson.run.commands, stop.at, next.at))
+    ? asLine(playButtonLabel(lesson.run.commands, stop.at, next.at, namesOf(lesson.run)))
     : say.lesson.go;
 }
 

@@ -6,6 +6,7 @@ import { ActionsMenu } from '../actions/actions-menu.tsx';
 import type { Size } from '../base/geometry.ts';
 import { storesById } from '../base/lookup.ts';
 import { messageOfRef, processOfRef } from '../base/refs.ts';
+import { useNames } from '../state/use-names.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { entityRefOfEvent } from '../widgets/listeners.ts';
 import { asSequenceDiagram } from './as-sequence.ts';
@@ -17,7 +18,7 @@ import { MessagesHeader } from './messages-header.tsx';
 import { paintSpaceTime } from './paint-spacetime.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import type { CanvasPaintFunction } from '../widgets/canvas-layer.tsx';
 import { CanvasLayer, useSize } from '../widgets/canvas-layer.tsx';
 import { currentMessageFilter } from './message-filter.ts';
@@ -143,6 +144,7 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
           selectedProcess,
           causality,
           hovered,
+          names: namesOf(all.shown),
         },
         colours,
         size.w,
@@ -204,9 +206,14 @@ interface DrawnProps {
 }
 
 function Exports({ diagram, layout, figure }: DrawnProps & { figure: RefObject<HTMLElement | null> }) {
+  const names = useNames();
   if (diagram === null || layout === null) return say.spacetime.waiting;
   return (
-    <DiagramExports name="messages" diagram={() => asSequenceDiagram(diagram, layout)} figure={figure} />
+    <DiagramExports
+      name="messages"
+      diagram={() => asSequenceDiagram(diagram, layout, names)}
+      figure={figure}
+    />
   );
 }
 

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../model/ids.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import type { Names } from '../../model/names.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
@@ -15,6 +15,7 @@ import type { SpaceTimeLayout } from './layout-spacetime.ts';
 export function asSequenceDiagram(
   { from, to }: Pick<SpaceTimeDiagramData, 'from' | 'to'>,
   layout: Pick<SpaceTimeLayout, 'lanes' | 'arrows' | 'notes'>,
+  names: Names,
 ): FlowDiagram {
   const messages = layout.arrows.map(({ message }) => message).toSorted((a, b) => a.seq - b.seq);
   const notes = layout.notes.flatMap(({ note, major }) => (major ? note : []));
@@ -25,7 +26,7 @@ export function asSequenceDiagram(
   const lanes = layout.lanes.filter(({ members }) => members.some((id) => active.has(id)));
   const laneOf = (process: ProcessId) => lanes.findIndex(({ members }) => members.includes(process));
   const steps = notes.map(({ at, process, event }, i): FlowColumn => {
-    const words = withDisplayNames(eventLogText(event));
+    const words = eventLogText(event, names);
     return { is: 'step', at, timer: '', lane: laneOf(process), words, number: i + 1 };
   });
   const arrows = messages.map((sent): FlowColumn => {

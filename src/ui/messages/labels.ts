@@ -1,8 +1,9 @@
 import type { MessageContent } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import { briefProcessName } from '../../model/names.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatDuration, formatTimeToMs } from '../../model/time.ts';
+import { processName } from '../base/server-name.ts';
 import { messagesEn } from '../strings/en/messages.ts';
 import { lazyStrings, say } from '../strings/index.ts';
 
@@ -22,7 +23,7 @@ function plain(kind: string): string {
  */
 export function messageContentLabel({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
   const { labels, subjects, comma } = messageStrings();
-  const subjectText = of.map((each) => subjects[each] ?? plain(withDisplayNames(each))).join(comma);
+  const subjectText = of.map((each) => subjects[each] ?? plain(briefProcessName(each))).join(comma);
   return labels[what]?.replace('{}', () => subjectText) ?? plain(what);
 }
 
@@ -43,7 +44,7 @@ interface Sent {
 /** Returns the lines of a message's hover card: its real name and fields, its sender and receiver, and its timing. */
 export function messageHoverCardLines({ content, from, to, at, dueAt, outcome }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
-  // A formatted timestamp contains spaces and a dot, like the separator of fields, so it gets its own line.
+  // The timestamp gets a line of its own, which keeps the card narrow.
   const formatFacts = (isTs: boolean) =>
     content.facts.flatMap(([name, value]) =>
       (name === 'ts') === isTs ? `${messageStrings().facts[name]} ${value}` : [],
@@ -51,7 +52,7 @@ export function messageHoverCardLines({ content, from, to, at, dueAt, outcome }:
   return [
     [content.name, ...formatFacts(false)].filter(Boolean).join(' · '),
     ...formatFacts(true),
-    withDisplayNames(`${from} → ${to}`),
+    `${processName(from)} → ${processName(to)}`,
     `${formatTimeToMs(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[outcome]}`,
   ].filter(Boolean);
 }

@@ -3,6 +3,7 @@ import { parseTestTrace } from '../../model/fork-testing.ts';
 import type { ProcessRow } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
+import { namesOf } from '../strings/index.ts';
 import { asSequenceDiagram } from './as-sequence.ts';
 import { flowToMermaid } from './flow/mermaid.ts';
 import { arrowAt, layoutSpaceTime } from './layout-spacetime.ts';
@@ -151,7 +152,7 @@ it('is copied with the messages that pass the filter, in the order of sending, a
     height: 300,
     filter: { region: null, process: null, hidden: [], familiesOff: ['client'], showsPd: false },
   });
-  expect(flowToMermaid(asSequenceDiagram(data, drawn))).toBe(`sequenceDiagram
+  expect(flowToMermaid(asSequenceDiagram(data, drawn, namesOf(null)))).toBe(`sequenceDiagram
   participant pd_1 as PD
   participant store_1 as Store 1
   Note over pd_1,store_1: 0.000 s – 0.001 s

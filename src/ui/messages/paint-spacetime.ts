@@ -1,5 +1,5 @@
 import type { EntityRef } from '../../model/inspection.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import type { Names } from '../../model/names.ts';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import { firstTrueKey } from '../base/first-true.ts';
@@ -32,6 +32,7 @@ export interface SpaceTimeOptions {
   readonly selectedProcess: string | null;
   readonly causality: CausalRelations | null;
   readonly hovered: number | null;
+  readonly names: Names;
 }
 
 /**
@@ -339,7 +340,7 @@ function paintNotes(
       [x + 7, x - 7 - w]
         .filter((left) => left > layout.left && left + w < layout.right + 10)
         .map((left) => ({ x: left, y: y - 11 }));
-    writeWhereFree(ctx, withDisplayNames(eventLogText(mark.note.event)), FONTS.note, labelCandidates, taken);
+    writeWhereFree(ctx, eventLogText(mark.note.event, options.names), FONTS.note, labelCandidates, taken);
   }
 }
 

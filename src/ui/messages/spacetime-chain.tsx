@@ -1,5 +1,5 @@
-import { withDisplayNames } from '../../model/log.ts';
 import type { SpaceTimeDiagramData, SpaceTimeItem } from '../../model/spacetime.ts';
+import { processName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 import type { CausalRelations } from './causality.ts';
 import { messageName } from './message-filter.ts';
@@ -23,7 +23,7 @@ export function CausalChainRow({
     const stepLabel =
       message === null
         ? work
-        : withDisplayNames(say.spacetime.message(messageName(message), message.from, message.to));
+        : say.spacetime.message(messageName(message), processName(message.from), processName(message.to));
     return { seq, words: stepLabel, isMessage: message !== null };
   });
   return (
@@ -60,5 +60,5 @@ export function CausalChainRow({
 function workWords(item: SpaceTimeItem): string {
   if (item.type === 'message') return '';
   const workLabel = say.spacetime.work[item.type];
-  return [withDisplayNames(item.process), workLabel, item.label].filter((part) => part !== '').join(' · ');
+  return [processName(item.process), workLabel, item.label].filter((part) => part !== '').join(' · ');
 }

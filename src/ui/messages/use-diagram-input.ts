@@ -1,9 +1,10 @@
 import type { RefObject } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import type { Names } from '../../model/names.ts';
 import type { SpaceTimeDiagramData } from '../../model/spacetime.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
+import { useNames } from '../state/use-names.ts';
 import { bytes } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
 import type { CausalRelations } from './causality.ts';
@@ -33,6 +34,7 @@ export function useDiagramInput(
   setHover: (hover: HoverTooltip | null) => void,
 ): { visit: (seq: number) => void; messageAt: (event: MouseEvent) => EntityRef | null } {
   const { store, controller } = usePage();
+  const names = useNames();
   const selectMessage = (seq: number) => controller.select(refTo.message(seq));
   const goTo = (seq: number) => {
     const at = diagram === null ? undefined : momentOf(diagram, seq);
@@ -52,7 +54,7 @@ export function useDiagramInput(
   };
   useListeners(pane, {
     pointermove: (event) =>
-      setHover(layout === null || diagram === null ? null : under(layout, pointOf(event))),
+      setHover(layout === null || diagram === null ? null : under(layout, pointOf(event), names)),
     pointerleave: () => setHover(null),
     click: (event) => {
       if (layout === null || !isDiagram(event.target)) return;
@@ -84,12 +86,12 @@ function isDiagram(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.dataset['diagram'] !== undefined;
 }
 
-function under(layout: SpaceTimeLayout, point: Point): HoverTooltip | null {
+function under(layout: SpaceTimeLayout, point: Point, names: Names): HoverTooltip | null {
   const mark = eventMarkAt(layout, point);
   if (mark !== null)
     return {
       point,
-      title: withDisplayNames(eventLogText(mark.note.event)),
+      title: eventLogText(mark.note.event, names),
       lines: [formatTimeToMs(mark.note.at), serverName(mark.note.process)],
       seq: -1,
     };

@@ -14,7 +14,7 @@ export interface CommandNarrationData {
   readonly at: SimTime;
   readonly now: SimTime;
   readonly isMine: boolean;
-  /** The text of the command's mark on the timeline. */
+  /** The text of the command's mark on the timeline, with its names marked up. */
   readonly words: string;
   /** The fault that this command has healed; null if the command heals no fault. */
   readonly healed: FaultStatement | null;

@@ -1,7 +1,7 @@
 import type { Effect } from '../../model/outcome.ts';
 import { isConclusiveAfterOnePair, RUN_PAIRS_TO_CONFIRM } from '../../model/outcome.ts';
 import { describeReadDifference } from '../../model/describe-outcome.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 
 /** A difference between two runs. With `isMedian`, its latencies are the medians that the comparison's table shows. */
 export type ComparedEffect = Effect & { readonly isMedian?: true };
@@ -56,6 +56,6 @@ function clauseOf({ figure, subject, a, b, isUsual, isMedian }: ComparedEffect, 
     case 'crossZoneBytes':
       return words[figure](b, a);
     default:
-      return tell(describeReadDifference({ figure, subject, a, b }));
+      return tell(describeReadDifference({ figure, subject, a, b }), namesOf(null));
   }
 }

@@ -11,8 +11,8 @@ import { enablesPdBalancing, groupCommandsByUserClick } from '../../scenario/doc
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { voterCountOf } from '../base/lookup.ts';
-import { withZoneNames, zoneName } from '../base/zone-name.ts';
-import { say, tell } from '../strings/index.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
 import type { MeasuredExperiment } from './effect.ts';
 import {
@@ -28,7 +28,7 @@ import type { CommandEpisode } from './episode.ts';
 import { hasHappened } from './command-data.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 import { catchUpText, harmlessLoadText, loadRatesText } from './load-text.ts';
-import { processLink } from './names.ts';
+import { processLink, linkedNames } from './names.ts';
 import { highlightsOfCommand } from './highlights.ts';
 import type { ActionHighlights } from './highlights.ts';
 import { messageRecoveryText } from './message-steps.ts';
@@ -47,7 +47,6 @@ import { shortageText } from './shortage.ts';
 import { worstProblemOfRun, appendReadProblems } from './run-problems.ts';
 import type { RunProblemTopic } from './run-problems.ts';
 import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { spanMovedAgainText } from './span-steps.ts';
 import { blockingCauseOf } from './repairs.ts';
 import { slowedTestWrite } from './write-steps.ts';
@@ -221,8 +220,9 @@ function describeOneCommand(
 ) {
   const says = mark?.says ?? '';
   const healedFault = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
-  const markText = withZoneNames(tell(healedFault ?? says), known.frame);
-  const data = { ...known, words: markText, healed: healedFault };
+  const markText = tell(healedFault ?? says, namesOf(known.frame));
+  const linkedWords = tell(healedFault ?? says, linkedNames(known.frame));
+  const data = { ...known, words: linkedWords, healed: healedFault };
   if (mark?.kind !== 'refused') return { command, data, refusal: null, ...narrateAction(command, data) };
   return { command, data, refusal: markText, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
@@ -282,7 +282,7 @@ function sentenceOf(
   // The narration keeps reporting a violation through later scripted commands. A later action of the user gets a sentence of its own.
   const violationMark = newViolation(marks, episode.isMine ? episode.from : 0, now);
   if (violationMark !== undefined) {
-    const sentence = say.story.broken(tell(violationMark.says));
+    const sentence = say.story.broken(tell(violationMark.says, namesOf(frame)));
     const topics = ['promise', ...WAIT_PROBLEM_TOPICS] as const;
     return episode.isMine
       ? draftAt(violationMark.at, sentence, topics)
@@ -295,7 +295,10 @@ function sentenceOf(
     return { at: recoveredAt(frame), words: recovery, tells: WAIT_PROBLEM_TOPICS };
   const cancellation = operatorCancellation(data);
   if (hasHappened(cancellation, data))
-    return draftAt(cancellation.at, say.story.gaveUp(tell(cancellation.reason), obstacleOf(episode, frame)));
+    return draftAt(
+      cancellation.at,
+      say.story.gaveUp(tell(cancellation.reason, namesOf(frame)), obstacleOf(episode, frame)),
+    );
   const blockedText = recovery === null ? describeBlockedWait(frame, last.command) : null;
   const closedExperiment = isClosed && hasMeasuredEffects(data.experiment) ? data.experiment : null;
   if (hasHappened(reply, data) && !isCostly(closedExperiment, frame)) return draftAt(reply.at, reply.words);
@@ -365,7 +368,7 @@ function stillWaiting(closed: MeasuredExperiment, frame: Frame, command: Scenari
 function obstacleOf({ spec }: CommandEpisode, frame: Frame): string | null {
   const cause =
     frame.outcome.notCarriedOut.find(({ command }) => command === spec.commands.at(-1))?.cause ?? null;
-  return cause && describeCause(cause.says, frame);
+  return cause && tell(cause.says, namesOf(frame));
 }
 
 /**

@@ -7,8 +7,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { simulatesRollingRestart } from '../../scenario/document/imported.ts';
 import { unavailableRegions, zonesWithStores } from '../base/lookup.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { realRegionCount, plannedStepCount, upstreamStores } from '../subjects/imported.ts';
 import { describePdOutage } from './situation.ts';
 import type { TimedSentence } from './describe-episode.ts';
@@ -48,7 +47,7 @@ export function describeImportedCluster(scenario: ScenarioDoc, frame: Frame): Ti
     : { at: frame.run === 'running' ? (until ?? since) : frame.at, words: sentence };
 }
 
-function namesOf(stores: readonly StoreId[]): string {
+function listStores(stores: readonly StoreId[]): string {
   const words = say.imported;
   return stores.length > NAMES_MAX
     ? words.stores(stores.length)
@@ -73,8 +72,8 @@ function tellOutage(
     unhealthyStores.length > zones.length &&
     stores.every(({ az: zone, health }) => health !== 'up' || zones.every(({ id }) => id !== zone));
   const subjectText = isWholeZoneOut
-    ? words.list(zones.map(({ id }) => zoneNameIn(frame, id)))
-    : namesOf(unhealthyStores.map(({ id }) => id));
+    ? words.list(zones.map(({ id }) => namesOf(frame).bareZone(id)))
+    : listStores(unhealthyStores.map(({ id }) => id));
   const isDown = unhealthyStores.every(({ health }) => health === 'down');
   const cause =
     unhealthyStores.length === 0
@@ -88,7 +87,9 @@ function tellOutage(
   if (stoppedCount > 0) return words.standStill(cause, stoppedCount, regions, lostCount);
   // Clients can be stalled although every Region is available, if they cannot reach a Region.
   if (frame.outcome.service.stalled)
-    return describeOpenOutages(frame.outcome).map(tell).join(say.story.space);
+    return describeOpenOutages(frame.outcome)
+      .map((each) => tell(each, namesOf(frame)))
+      .join(say.story.space);
   // In a rolling restart, a store that is down is expected and is not reported.
   if (isBrief) return cause === null || simulatesRollingRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
@@ -101,11 +102,11 @@ function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedRegio
   const { leaving, done, doneAt, obstacle } = counts;
   const plannedSteps = plannedStepCount(scenario, counts);
   if (plannedSteps === 0) return null;
-  const storeNames = namesOf(leaving.map(({ id }) => id));
+  const storeNames = listStores(leaving.map(({ id }) => id));
   if (done === plannedSteps) return words.emptied(storeNames, leaving.length, plannedSteps, doneAt);
   if (frame.run !== 'running' && obstacle === null)
     return words.notEmptied(storeNames, plannedSteps - done, plannedSteps);
-  const reasonText = describePdOutage(frame) ?? (obstacle && words.because(tell(obstacle)));
+  const reasonText = describePdOutage(frame) ?? (obstacle && words.because(tell(obstacle, namesOf(frame))));
   return reasonText === null
     ? words.emptying(storeNames, leaving.length, percentOf(done, plannedSteps), plannedSteps)
     : `${words.stalledEmptying(storeNames, plannedSteps - done)}${say.story.space}${reasonText}`;
@@ -126,7 +127,8 @@ function tellRehearsal(
   const keptStores = upstreamStores(frame).flatMap(({ id, service }) =>
     service === 'Up' && storeSpecOf(scenario.cluster, id)?.offline === true && frame.at >= US_PER_S ? id : [],
   );
-  const keptStoresText = keptStores.length === 0 ? null : words.kept(namesOf(keptStores), keptStores.length);
+  const keptStoresText =
+    keptStores.length === 0 ? null : words.kept(listStores(keptStores), keptStores.length);
   const joinSentences = (...parts: (string | null)[]) =>
     parts.filter((part) => part !== null).join(say.story.space);
   if (state === 'done') {
@@ -147,7 +149,7 @@ function tellRehearsal(
   }
   if (state === 'stalled') {
     const { obstacle } = counts;
-    const reasonText = obstacle === null ? words.waits : words.because(tell(obstacle));
+    const reasonText = obstacle === null ? words.waits : words.because(tell(obstacle, namesOf(frame)));
     return joinSentences(
       keptStoresText,
       words.stalled(doneSteps, plannedSteps, isRestart),

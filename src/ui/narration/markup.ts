@@ -48,8 +48,8 @@ export function markUpCaption(caption: string, points: EntityRef | undefined): s
   return /\*\*.+\*\*/.test(caption) ? markedUpText : markUpEntityNames(markedUpText, points);
 }
 
-/** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */
-export function markUpEntityNames(words: string, only?: EntityRef): string {
+/** Marks the stores, Regions and captures that the author of a caption has named. Their names are the same in every language of the page. */
+function markUpEntityNames(words: string, only: EntityRef | undefined): string {
   const mark = (ref: EntityRef, name: string) => ((only ?? ref) === ref ? marked`[[${ref}|${name}]]` : name);
   return words.replaceAll(
     /(?<![\w-])(store|Region|capture) ?-?(\d+|[a-z])\b/gi,

@@ -1,5 +1,6 @@
 import type { ActionOf } from '../../model/command.ts';
 import type { LostMessageRecovery } from '../../model/experiment.ts';
+import { processName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 import {
   expectedProtocolStep,
@@ -7,7 +8,7 @@ import {
   type CommandNarrationData,
   type ProtocolStep,
 } from './command-data.ts';
-import { markUpEntityNames } from './markup.ts';
+import { processLink } from './names.ts';
 import { clusterRecoveryProtocolSteps } from './outage-steps.ts';
 
 type Tampering = ActionOf['dropMessage' | 'delayMessage'];
@@ -16,9 +17,7 @@ type Tampering = ActionOf['dropMessage' | 'delayMessage'];
 export function describeMessageFault(action: Tampering, data: CommandNarrationData): string | null {
   const outcome = outcomeOf(data);
   if (outcome === null) return null;
-  const name = markUpEntityNames(
-    say.arrow.name(outcome.label, say.story.process(outcome.from), say.story.process(outcome.to)),
-  );
+  const name = say.arrow.name(outcome.label, processLink(outcome.from), processLink(outcome.to));
   return action.do === 'dropMessage' ? say.arrow.dropped(name) : say.arrow.delayed(name, action.byUs);
 }
 
@@ -28,7 +27,7 @@ export function messageFaultProtocolSteps(action: Tampering, data: CommandNarrat
   const { steps } = say.arrow;
   return [
     expectedProtocolStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, data),
-    ...protocolStepIfFound(steps.rejects(say.story.process(outcome.to)), { at: outcome.rejectedAt }),
+    ...protocolStepIfFound(steps.rejects(processName(outcome.to)), { at: outcome.rejectedAt }),
     ...(outcome.end === null ? [] : [expectedProtocolStep(steps[outcome.end.how], outcome.end)]),
   ];
 }
@@ -38,8 +37,7 @@ export function messageRecoveryText(data: CommandNarrationData): string | null {
   const outcome = outcomeOf(data);
   if (outcome === null) return null;
   const { end, at } = outcome;
-  if (end !== null && end.at <= data.now)
-    return say.arrow.ends[end.how](say.story.process(end.by), end.at - at);
+  if (end !== null && end.at <= data.now) return say.arrow.ends[end.how](processName(end.by), end.at - at);
   return data.now >= (data.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
 }
 

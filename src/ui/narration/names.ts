@@ -1,28 +1,31 @@
-import type { ProcessId } from '../../model/ids.ts';
-import { replaceNodeIds } from '../base/cause-text.ts';
-import { storeIdOf } from '../base/server-name.ts';
-import { zoneName } from '../base/zone-name.ts';
-import { say } from '../strings/index.ts';
+import { processOfCapture, type ProcessId, type ZoneId } from '../../model/ids.ts';
+import { zoneOfLinkEnd, type Names, type NamedRun } from '../../model/names.ts';
+import { storeIdOf, processName } from '../base/server-name.ts';
+import { namesOf } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
 import type { CommandNarrationData } from './command-data.ts';
-import { markUpEntityNames } from './markup.ts';
 
-/** Replaces the server ids in an action's text by marked-up display names: `capture-b` becomes "capture B", as in every other sentence. */
-export function withServerLinks(words: string): string {
-  return markUpEntityNames(
-    replaceNodeIds(words).replaceAll(
-      /(?<![\w-])((?:r-)?store-\d+|capture-[a-z])(?![\w#-])/g,
-      say.story.process,
-    ),
-  );
+/** Returns a run's names for a headline, where pointing at a server, a Region or a zone highlights it in the cluster diagram. */
+export function linkedNames(run: NamedRun): Names {
+  const names = namesOf(run);
+  const zone = (id: ZoneId) => marked`[[az:${id}|${names.zone(id)}]]`;
+  return {
+    ...names,
+    process(id) {
+      const zoneId = zoneOfLinkEnd(id);
+      return zoneId === null ? processLink(id) : zone(zoneId);
+    },
+    store: (id) => marked`[[store:${id}|${names.store(id)}]]`,
+    region: (id) => marked`[[region:${id}|${names.region(id)}]]`,
+    zone,
+  };
 }
 
 export function processLink(process: ProcessId): string {
   const store = storeIdOf(process);
-  return marked`[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
+  return marked`[[${store === 0 ? `process:${processOfCapture(process)}` : `store:${store}`}|${processName(process)}]]`;
 }
 
 export function zoneLink(zone: string, { frame }: CommandNarrationData): string {
-  const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
-  return marked`[[az:${zone}|${zoneName(row)}]]`;
+  return linkedNames(frame).zone(zone);
 }

@@ -4,7 +4,8 @@ import { isGlobalBarrier, nameOfSpan, qualifiedTableName, ddlVerbOf } from '../.
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import { say, tell } from '../strings/index.ts';
+import { processName } from '../base/server-name.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import {
   disasterProtocolSteps,
   recoveryProtocolSteps,
@@ -22,7 +23,7 @@ import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 import { shortenedAnswer } from './shortened-answer.ts';
 import { describeFaultStart, describeFaultHeal } from './describe-fault.ts';
 import { describeMessageFault, messageFaultProtocolSteps } from './message-steps.ts';
-import { withServerLinks, processLink, zoneLink } from './names.ts';
+import { processLink, zoneLink } from './names.ts';
 import { clusterRecoveryProtocolSteps } from './outage-steps.ts';
 import {
   membershipProtocolSteps,
@@ -59,11 +60,10 @@ const whatFollows = (_: unknown, data: CommandNarrationData): ProtocolStep[] =>
 
 /** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
 const DEFAULT_NARRATION: Narration<unknown> = {
-  opening: (_, { words }) => actions().chose(withServerLinks(words)),
+  opening: (_, { words }) => actions().chose(words),
   steps: whatFollows,
 };
-const askedPd = (_: unknown, { words }: CommandNarrationData): string =>
-  actions().askedPd(withServerLinks(words));
+const askedPd = (_: unknown, { words }: CommandNarrationData): string => actions().askedPd(words);
 const MEMBERSHIP = { opening: askedPd, steps: membershipProtocolSteps };
 
 /** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
@@ -79,7 +79,7 @@ const TYPED_OP_NARRATION: Narration<Action> = {
     return (
       answerEvent && {
         at: answerEvent.at,
-        words: say.story.answer(tell(shortenedAnswer(answerEvent.answer))),
+        words: say.story.answer(tell(shortenedAnswer(answerEvent.answer), namesOf(data.frame))),
       }
     );
   },
@@ -104,7 +104,7 @@ const RECOVERY_TOOL_NARRATION: Narration<unknown> = {
     const failureEvent =
       firstEventSinceCommand(data, 'recovery.refused') ?? firstEventSinceCommand(data, 'recovery.failed');
     if (failureEvent !== undefined)
-      return { at: failureEvent.at, words: say.story.failed(tell(failureEvent.reason)) };
+      return { at: failureEvent.at, words: say.story.failed(tell(failureEvent.reason, namesOf(data.frame))) };
     const meta = firstEventSinceCommand(data, 'redo.meta-read');
     if (meta !== undefined) return { at: meta.at, words: say.story.redoReaches(meta.resolved) };
     const copyEvent =
@@ -125,7 +125,7 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
 /** Returns the steps of a graceful shutdown. Nobody waits for an election or a lease, so those steps are not expected. */
 function shutsDown(process: ProcessId, data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
-  const name = say.story.process(process);
+  const name = processName(process);
   const exit = firstEventSinceCommand(data, 'process.crashed', { process });
   const transfer = firstEventSinceCommand(
     data,
@@ -153,7 +153,7 @@ function stops(
   // Name a compute node only by its number in the protocol step. The narration's sentence already names its streaming cluster, or says that
   // the node stopped in all clusters.
   const node = computeNodeNumberOf(only);
-  const name = node === undefined ? say.story.process(only) : say.story.node(node);
+  const name = node === undefined ? processName(only) : say.story.node(node);
   return [
     expectedProtocolStep(say.story.steps[how](name), data),
     ...clusterRecoveryProtocolSteps(data, processes),
@@ -371,7 +371,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     reply({ text }, data) {
       const answerEvent = firstEventSinceCommand(data, 'stream.answered', { text });
       if (answerEvent === undefined) return undefined;
-      const answerText = tell(answerEvent.says);
+      const answerText = tell(answerEvent.says, namesOf(data.frame));
       const isOneOfMany = data.frame.streams.length > 1;
       return {
         at: answerEvent.at,

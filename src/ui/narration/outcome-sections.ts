@@ -1,5 +1,6 @@
 import { describeWait, currentWaitsOf } from '../../model/cause.ts';
 import type { WaiterWithCause } from '../../model/cause.ts';
+import type { Names } from '../../model/names.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import {
   describeCommandProblems,
@@ -9,8 +10,7 @@ import {
 } from '../../model/describe-outcome.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { describeCause } from '../base/cause-text.ts';
-import { say, tell, translateCheck } from '../strings/index.ts';
+import { say, tell, translateCheck, namesOf } from '../strings/index.ts';
 import { isLockWaitGap } from '../../model/outcome.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 
@@ -36,28 +36,31 @@ export interface OutcomeTextSection {
  */
 export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeTextSection[] {
   const { scenario, outcome } = run;
+  const names = namesOf(scenario);
   const words = say.outcome;
   const { withoutServiceMs, gaps } = outcome.service;
-  const service = describeWriteService(outcome).map(tell);
+  const service = describeWriteService(outcome).map((each) => tell(each, names));
   if (withoutServiceMs > 0 && !gaps.every(isLockWaitGap))
     service.push(words.withoutService(withoutServiceMs, outcome.atMs));
   const delivery = [
-    ...describeDelivery(outcome).map(tell),
-    ...outcome.damage.map((statement) => tell(['outcome.damage', statement])),
+    ...describeDelivery(outcome).map((each) => tell(each, names)),
+    ...outcome.damage.map((statement) => tell(['outcome.damage', statement], names)),
   ];
-  const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says)));
-  const reads = outcome.atMs === 0 ? [] : describeReads(outcome).map(tell);
-  const commands = describeCommandProblems(outcome).map(tell);
-  const stage = { azs: scenario.cluster.azs, tables: null };
+  const notJudged = outcome.notJudged.map(({ says }) => say.result.alone(tell(says, names)));
+  const reads = outcome.atMs === 0 ? [] : describeReads(outcome).map((each) => tell(each, names));
+  const commands = describeCommandProblems(outcome).map((each) => tell(each, names));
   const waitLines = currentWaitsOf(outcome)
     .slice(0, WAITS_MAX)
     .map((wait) =>
-      isImportedScenario(scenario) ? tellRealWait(wait) : describeCause(describeWait(wait), stage),
+      isImportedScenario(scenario) ? tellRealWait(wait, names) : tell(describeWait(wait), names),
     );
   return [
     ...(waitLines.length > 0 ? [{ id: 'waiting', sentences: waitLines } as const] : []),
-    { id: 'safety', sentences: safetyOf(run) },
-    { id: 'service', sentences: outcome.atMs === 0 ? [tell(['outcome.nothing-yet'])] : service },
+    { id: 'safety', sentences: safetyOf(run, names) },
+    {
+      id: 'service',
+      sentences: outcome.atMs === 0 ? [tell(['outcome.nothing-yet'], names)] : service,
+    },
     ...(reads.length > 0 ? [{ id: 'reads', sentences: reads } as const] : []),
     { id: 'delivery', sentences: delivery.length > 0 ? delivery : [words.noDelivery] },
     { id: 'notJudged', sentences: notJudged.length > 0 ? notJudged : [words.allJudged] },
@@ -66,18 +69,18 @@ export function outcomeTextSectionsOf(run: RunWithOutcome): readonly OutcomeText
 }
 
 /** Describes a wait in an imported cluster. Regions are not listed, since one simulated Region may represent many real ones. */
-function tellRealWait({ what, cause }: WaiterWithCause): string {
-  return tell(describeWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause }));
+function tellRealWait({ what, cause }: WaiterWithCause, names: Names): string {
+  return tell(describeWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause }), names);
 }
 
-function safetyOf({ checks, outcome: { safety } }: RunWithOutcome): string[] {
+function safetyOf({ checks, outcome: { safety } }: RunWithOutcome, names: Names): string[] {
   const words = say.outcome;
   if (safety.violated.length === 0) return [words.held(safety.judged)];
   const violationLines = checks
     .filter(({ id }) => safety.violated.includes(id))
     .map(({ id, title = id }) => words.violated(translateCheck(id, title)));
   const causeLines = (safety.possibleCauses ?? []).map(({ at, says }) =>
-    words.possibleCause(formatTimeToMs(at), tell(says)),
+    words.possibleCause(formatTimeToMs(at), tell(says, names)),
   );
   return [...violationLines, ...(safety.noticed.length === 0 ? [words.unnoticed] : []), ...causeLines];
 }

@@ -9,9 +9,8 @@ import { blocksUserOperators } from '../../model/operator-priority.ts';
 import type { UnfulfilledCommand } from '../../model/outcome.ts';
 import { inverseAction } from '../../scenario/actions/inverse.ts';
 import { userAddedPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
-import { describeCause } from '../base/cause-text.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say } from '../strings/index.ts';
+import { processName } from '../base/server-name.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { txnEndActions } from '../offers/txn-offers.ts';
 import { pendingViewMove, materializedViewActionVerbs } from './design-verbs/views.ts';
@@ -36,7 +35,7 @@ export function repairButtonsForCause(cause: Cause | null): RepairButton[] {
     who: [process],
   } = cause;
   if ((end === 'restart' || end === 'resume') && process !== undefined)
-    return [{ action: { do: end, process }, words: say.offers[end](say.story.process(process)) }];
+    return [{ action: { do: end, process }, words: say.offers[end](processName(process)) }];
   if (end === 'commit' && cause.says[0] === 'cause.txn-idle') return txnEndActions(cause.says[1]);
   return waitNeedsUserAction(cause) && fault !== null
     ? [{ action: { do: 'heal', id: fault }, words: say.story.waysOut.heal }]
@@ -69,13 +68,13 @@ export function remainingRepairButtons(
   const words = say.offers;
   for (const { id, az, health } of frame.processes.filter((row) => row.health !== 'up' && !row.isGone)) {
     const signal = health === 'down' ? 'restart' : 'resume';
-    addRepair({ do: signal, process: id }, words[signal](say.story.process(id)));
-    if (health === 'down') addRepair({ do: 'restartAz', az }, words.restartAz(zoneNameIn(frame, az)));
+    addRepair({ do: signal, process: id }, words[signal](processName(id)));
+    if (health === 'down') addRepair({ do: 'restartAz', az }, words.restartAz(namesOf(frame).bareZone(az)));
   }
   const isGone = (name: string) => frame.processes.some((row) => row.id === name && row.isGone);
   for (const { id, says } of frame.faults)
     if (!targetsOf(says).processes.some(isGone))
-      addRepair({ do: 'heal', id }, words.heal(describeCause(says, frame)));
+      addRepair({ do: 'heal', id }, words.heal(tell(says, namesOf(frame))));
   for (const { id, state } of frame.recovery === null ? frame.changefeeds : [])
     if (state === 'stopped' || state === 'failed')
       addRepair({ do: 'resumeChangefeed', changefeed: id }, words.resumeChangefeed(id), true);

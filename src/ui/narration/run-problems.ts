@@ -1,6 +1,6 @@
 import type { Outcome } from '../../model/outcome.ts';
 import { isDeliveryStuck } from '../../model/outcome.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 
 export type RunProblemTopic = 'promise' | 'service' | 'reads' | 'delivery' | 'data';
 
@@ -22,7 +22,7 @@ export function worstProblemOfRun(outcome: Outcome): RunProblem | null {
     ['delivery', deliveryWords(outcome)],
     ['data', damageWords(outcome)],
     ['service', failed > 0 ? say.outcome.troubles.failed(failed) : null],
-    ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
+    ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads], namesOf(null)) : null],
     ['reads', describeReadClientProblem(outcome)],
   ];
   for (const [topic, words] of problemTexts) if (words !== null) return { topic, words };
@@ -37,7 +37,7 @@ export function describeReadClientProblem({ result, reads }: Outcome): string | 
   const [first] = openGaps;
   if (first !== undefined)
     return say.outcome.troubles.readers(first.reader, openGaps.length, first.fromMs, failed > 0);
-  return tell(stuck > 0 ? ['outcome.reads-stuck', stuck] : ['outcome.reads-failed', failed]);
+  return tell(stuck > 0 ? ['outcome.reads-stuck', stuck] : ['outcome.reads-failed', failed], namesOf(null));
 }
 
 /** Appends the read clients' trouble to a text, unless the text has it already. */
@@ -53,7 +53,7 @@ function stallWords({ service: { stalled, gaps, blockedThreads } }: Outcome): st
   const words = say.outcome.troubles;
   const oldestOpenGap = gaps.find(({ untilMs }) => untilMs === null);
   if (!stalled || oldestOpenGap === undefined)
-    return blockedThreads > 0 ? tell(['outcome.blocked', blockedThreads]) : null;
+    return blockedThreads > 0 ? tell(['outcome.blocked', blockedThreads], namesOf(null)) : null;
   if (oldestOpenGap.lockedKey !== undefined)
     return words.locked(oldestOpenGap.lockedKey, oldestOpenGap.fromMs);
   return oldestOpenGap.cause === 'client'
@@ -64,7 +64,8 @@ function stallWords({ service: { stalled, gaps, blockedThreads } }: Outcome): st
 function deliveryWords({ delivery }: Outcome): string | null {
   const words = say.outcome.troubles;
   const wrong = delivery.find((each) => each.wrong > 0);
-  if (wrong !== undefined) return tell(['outcome.wrong', ['name.changefeed', wrong.id], wrong.wrong]);
+  if (wrong !== undefined)
+    return tell(['outcome.wrong', ['name.changefeed', wrong.id], wrong.wrong], namesOf(null));
   const stuck = delivery.filter(isDeliveryStuck);
   const changefeed = stuck.find(({ kind }) => kind === 'changefeed');
   if (changefeed === undefined) return stuck.length === 0 ? null : words.views(stuck.length);
@@ -74,5 +75,5 @@ function deliveryWords({ delivery }: Outcome): string | null {
 }
 
 function damageWords({ damage: [first] }: Outcome): string | null {
-  return first === undefined ? null : tell(['outcome.damage', first]);
+  return first === undefined ? null : tell(['outcome.damage', first], namesOf(null));
 }

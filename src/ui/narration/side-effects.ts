@@ -1,12 +1,10 @@
-import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { AuthoredDocument } from '../../scenario/document/authorship.ts';
 import type { DocumentDifference } from '../../scenario/document/differences.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { cityName } from '../base/city-name.ts';
-import { withZoneNames, zoneNameIn } from '../base/zone-name.ts';
 import { formatRoundTrip } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { commandLabel } from './command-labels.ts';
 
 /** The most changed round trips, or changed commands, that the notice of an edit's side effects names one by one. More are summarized. */
@@ -87,14 +85,13 @@ function partsOf(differences: readonly DocumentDifference[], { document, clicks 
 function shownValuesOf({ path, values }: DocumentDifference, { cluster }: ScenarioDoc): string[] {
   if (values === undefined) return [];
   if (path.startsWith('cluster.distances.')) return values.map((us) => formatRoundTrip(Number(us)));
-  if (path === 'cluster.clientAz') return values.map((zone) => zoneNameIn(cluster, String(zone)));
+  if (path === 'cluster.clientAz') return values.map((zone) => namesOf({ cluster }).bareZone(String(zone)));
   return COUNT_PATHS.test(path) ? values.map(String) : [];
 }
 
 /** Returns a command's label, with the names that the page shows for zones, stores and Regions. */
 export function shownCommandLabel(command: ScenarioCommand, document: ScenarioDoc): string {
-  const label = withZoneNames(commandLabel(command, document.commands), document.cluster);
-  return withDisplayNames(label);
+  return commandLabel(command, document.commands, namesOf(document));
 }
 
 export function commandAt(command: ScenarioCommand, document: ScenarioDoc): string {
@@ -108,7 +105,7 @@ function partAt(fields: readonly string[], document: ScenarioDoc): string {
   if (first === 'workload' && document.workload.some((each) => each.id === second && each.kind === 'reads'))
     return words.reader(second);
   if (id !== '') {
-    const [zone = '', other = ''] = id.split('~').map((each) => zoneNameIn(document.cluster, each));
+    const [zone = '', other = ''] = id.split('~').map((each) => namesOf(document).bareZone(each));
     if (second === 'distances') return words.roundTrip(zone, other);
     if (second === 'cityReplicas') return words.within.replicas(cityName(id));
     if (second === 'stores' || second === 'captures' || second === 'members')

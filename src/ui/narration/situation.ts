@@ -7,11 +7,10 @@ import type { RegionId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { hasRecoveryUnderWayOrDone } from '../../model/report.ts';
 import type { WaiterStatement, WaitStatement } from '../../model/words/causes.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { lacksNoTransaction, regionsById, upstreamRegions } from '../base/lookup.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { viewsWaitingOnSlowViewText } from './design-effects.ts';
-import { markUpEntityNames } from './markup.ts';
+import { linkedNames } from './names.ts';
 import { describeReadClientProblem } from './run-problems.ts';
 
 /** Sentences about what is waiting in the cluster. They use only the present frame, so they are true whatever led to it. */
@@ -38,7 +37,7 @@ export function describePdOutage(frame: Frame): string | null {
   if (pdCause === null || !blocksUntilUserActs(pdCause)) return null;
   return say.story.situations.noPd(
     innermostChainLink(pdCause, 'via.pd-majority') !== undefined,
-    describeCause(pdCause.says, frame),
+    tell(pdCause.says, namesOf(frame)),
   );
 }
 
@@ -115,7 +114,7 @@ function gravest(
   const group = joinsSimilarWaiters ? similarWaiters : sameCauseWaiters;
   const wait = { ...first, what: waiterOfAll(first, group) };
   const sentence = joinsSimilarWaiters
-    ? markUpEntityNames(describeCause(['wait.for', wait.what, [`end.${end}`]], frame))
+    ? tell(['wait.for', wait.what, [`end.${end}`]], linkedNames(frame))
     : describeOneWait(wait, frame, narratedWaiter !== undefined);
   const otherWaiters = sameKindWaiters.filter(
     (each) => !group.includes(each) && !isPassing(each.cause, narrated),
@@ -149,9 +148,7 @@ function describeOneWait(wait: WaiterWithCause, frame: Frame, isRootNamed: boole
     wait.refused === true
       ? null
       : (clientWords(wait, frame, isRootNamed) ?? commonWords(wait, frame, isRootNamed));
-  return (
-    specificText ?? markUpEntityNames(describeCause(isRootNamed ? tellEnd(wait) : describeWait(wait), frame))
-  );
+  return specificText ?? tell(isRootNamed ? tellEnd(wait) : describeWait(wait), linkedNames(frame));
 }
 
 function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
@@ -185,13 +182,13 @@ function clientWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed
   if (what[0] === 'waiter.reader') return isRootNamed ? describeReadClientProblem(frame.outcome) : null;
   if (!isClientStopped({ what, cause })) return null;
   const words = say.story.situations;
-  return isRootNamed ? words.sendsNothing : words.noClient(describeCause(cause.says, frame));
+  return isRootNamed ? words.sendsNothing : words.noClient(tell(cause.says, namesOf(frame)));
 }
 
 /** Returns a dedicated sentence for the most common kinds of wait, such as a Region without a leader; null for any other wait. */
 function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed: boolean): string | null {
   const words = say.story.situations;
-  const rootCauseText = markUpEntityNames(describeCause(cause.says, frame));
+  const rootCauseText = tell(cause.says, linkedNames(frame));
   const first = cause.chain[0]?.[0];
   const regions = regionsOf([{ what, cause }]);
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);

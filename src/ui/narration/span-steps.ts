@@ -1,5 +1,6 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { processOfCapture } from '../../model/ids.ts';
+import { processName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 import {
   expectedProtocolStep,
@@ -62,7 +63,7 @@ export function spanMovedAgainText(action: Action, data: CommandNarrationData): 
   const [holder] = holdingCaptures;
   return holder === undefined || holdingCaptures.some(({ process }) => process === action.to)
     ? null
-    : say.story.movedOn(say.story.process(holder.process));
+    : say.story.movedOn(processName(holder.process));
 }
 
 function stepsOf(

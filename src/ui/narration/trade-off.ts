@@ -1,5 +1,4 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import {
   flatCurveReasonOf,
   unplottedLowerBoundFigures,
@@ -18,7 +17,7 @@ import { notesOnTradeOff } from '../../scenario/trade-off/notes.ts';
 import { longestRunUs, type PlannedChartPoint, type VaryPlan } from '../../scenario/trade-off/plan.ts';
 import { resultOfPoint, type TradeOffRunResults } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { comparisonSideIdOf } from '../subjects/design-comparison.ts';
 import { formatMetric } from './format-metric.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
@@ -98,7 +97,7 @@ export function formatPointMetric(id: PlottedFigureId, result: PointResult | nul
 }
 
 export function describePointReason(reason: TradeOffStatusReason): string {
-  return 'is' in reason ? say.tradeOff.notes[reason.is](reason.about) : withDisplayNames(tell(reason));
+  return 'is' in reason ? say.tradeOff.notes[reason.is](reason.about) : tell(reason, namesOf(null));
 }
 
 export function describePointStatus({ status, why }: PointResult): string {

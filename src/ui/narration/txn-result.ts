@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TxnTimeline } from '../../model/txn-timeline.ts';
 import { TXN_TIMELINE_FILTER, TxnTimelineReader } from '../../model/txn-timeline-reader.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 
 /** A transaction that was given a name by a command, and has ended. */
@@ -57,7 +57,11 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
     timelines
       .filter(({ lost }) => lost.length > 0)
       .map(({ name, lost, end }) =>
-        words().lost(name, lost.length, end.is === 'aborted' && end.error !== null ? tell(end.error) : null),
+        words().lost(
+          name,
+          lost.length,
+          end.is === 'aborted' && end.error !== null ? tell(end.error, namesOf(null)) : null,
+        ),
       ),
   'txn-large-sink': ([timeline]) =>
     (timeline?.copies ?? []).flatMap(({ database, pieces }) =>

@@ -1,7 +1,7 @@
 import { typedActionText } from '../../model/actions/raw.ts';
 import type { Action, ActionOf } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { eventsSinceCommand, expectedProtocolStep, hasHappened } from './command-data.ts';
 import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-data.ts';
 
@@ -104,14 +104,14 @@ function answerWords(action: Statement, data: CommandNarrationData): string {
     (each) => each.answer[0] === 'answer.txn-not-moved',
   );
   if (notMovedAnswer !== undefined && notMovedAnswer.at <= at && !isFailure({ ...answerEvent, answer }))
-    return say.story.answer(tell(notMovedAnswer.answer));
+    return say.story.answer(tell(notMovedAnswer.answer, namesOf(data.frame)));
   if (answer[0] === 'answer.txn-committed')
     return words.committed(elapsedUs, answer[2] && say.txn.protocols[answer[2]]);
   if (answer[0] === 'answer.txn-updated') return words.locked(elapsedUs, answer[1]);
   if (answer[0] === 'answer.txn-rolled-back') return words.rolledBack(elapsedUs);
   return answer[0] === 'answer.txn-failed'
-    ? words.failed(elapsedUs, tell(answer[1]))
-    : say.story.answer(tell(answer));
+    ? words.failed(elapsedUs, tell(answer[1], namesOf(data.frame)))
+    : say.story.answer(tell(answer, namesOf(data.frame)));
 }
 
 /** Describes which locks were moved or lost. That happens only to locks in a leader's memory; locks in the Raft log stay with their Region. */

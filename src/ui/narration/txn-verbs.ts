@@ -46,7 +46,7 @@ export function txnActionVerbs(
       id: 'hold-row',
       action: { do: 'txnBegin', txn: hold, process: client.id },
       also: [{ do: 'txnUpdate', txn: hold, account }],
-      target: say.txn.account(account),
+      target: say.names.account(account),
       about: [],
     },
     {

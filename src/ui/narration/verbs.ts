@@ -9,10 +9,9 @@ import { rewindTargetOf } from '../base/playable.ts';
 import type { RewindTarget } from '../base/playable.ts';
 import { processOfRef, refTo, regionOfRef, storeOfRef } from '../base/refs.ts';
 import { upstreamRegions } from '../base/lookup.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import type { ActionHighlights } from './highlights.ts';
 import { zoneCutFault, cutZoneAction } from '../base/cut-zones.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 
 export const DEFAULT_ACTION_VERB_IDS = ['split', 'merge', 'move', 'kill'] as const;
 /**
@@ -213,7 +212,7 @@ function cutVerb(frame: Frame, selection: EntityRef | null): ActionButtonVerb | 
   return {
     id: 'cut',
     action,
-    target: zoneNameIn(frame, readerZone),
+    target: namesOf(frame).bareZone(readerZone),
     about: [refTo.zone(readerZone)],
     ...(zoneCut && { name: 'reconnect' }),
   };

@@ -12,10 +12,9 @@ import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
 import { isTargetOf } from '../base/sink-trouble.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import type { CommandEpisode } from './episode.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 
@@ -118,7 +117,7 @@ export function followUserWrite(
     ...sharedFields,
     steps: [
       ...doneSteps,
-      { words: say.ownWrite.waits(describeCause(cause.says, frame)), at: null, isObstacle: true },
+      { words: say.ownWrite.waits(tell(cause.says, namesOf(frame))), at: null, isObstacle: true },
     ],
   };
 }

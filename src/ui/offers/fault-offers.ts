@@ -4,10 +4,8 @@ import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { injectableErrorsOf, nameOfError } from '../../model/target-errors.ts';
 import { refTo } from '../base/refs.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { healLabelKeyOf } from './common-offers.ts';
 import { offerFormAction, offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
@@ -36,14 +34,14 @@ export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] 
           zoneCutFault(frame.faults, zone)?.id ?? `cut-${zone}`,
           'partition-az',
           { az: zone },
-          say.offers.cutZone(zoneNameIn(frame, zone)),
+          say.offers.cutZone(namesOf(frame).bareZone(zone)),
           [refTo.zone(zone)],
         ),
       );
   }
   for (const [a, b] of pairsOf(frame.azs)) {
     const linkEnds = { from: `az:${a.id}`, to: `az:${b.id}` };
-    const linkLabel = say.map.link(zoneNameIn(frame, a.id), zoneNameIn(frame, b.id));
+    const linkLabel = say.map.link(namesOf(frame).bareZone(a.id), namesOf(frame).bareZone(b.id));
     const targetRefs = [refTo.link(a.id, b.id)];
     const withZones = [...targetRefs, refTo.zone(a.id), refTo.zone(b.id)];
     offers.push(
@@ -146,7 +144,7 @@ function healOffers(frame: Frame): readonly OfferedMenuAction[] {
     );
     const label = say.offers.undoing(
       say.offers.labels[healLabelKeyOf(fault.fault)],
-      describeCause(fault.says, frame),
+      tell(fault.says, namesOf(frame)),
     );
     return offerOneClickAction('faults', { do: 'heal', id: fault.id }, label, [
       ...targetRefs,

@@ -2,7 +2,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { acceptsActions } from '../base/playable.ts';
 import { messageOfRef, inFlightMessageOfRef } from '../base/refs.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { offerFormAction, offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
@@ -18,11 +18,11 @@ export function offeredMessageActions(frame: Frame, ref: EntityRef): readonly Of
   if (message === null) return [];
   const flight = inFlightMessageOfRef(ref, frame);
   // Work out the refusals here: a click on a message's arrow may rewind the run, and the engine cannot be asked about that beforehand.
-  const doomedReason = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
-  const dropRefusal = acceptsActions(frame) ? doomedReason : tell(['no.run-left']);
+  const doomedReason = flight?.doomed === true ? tell(['no.message-arrives', message], namesOf(frame)) : '';
+  const dropRefusal = acceptsActions(frame) ? doomedReason : tell(['no.run-left'], namesOf(frame));
   const sender = frame.processes.find(({ id }) => id === flight?.from);
   const delayRefusal =
-    dropRefusal || (sender?.health === 'down' ? tell(['no.message-sender', sender.id]) : '');
+    dropRefusal || (sender?.health === 'down' ? tell(['no.message-sender', sender.id], namesOf(frame)) : '');
   const delay = { do: 'delayMessage', message } as const;
   const targetRefs = [ref];
   const { dropMessage, delayMessage, delayBy, duplicateMessage, duplicateLater } = say.offers;

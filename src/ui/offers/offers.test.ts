@@ -115,7 +115,7 @@ describe('messages', () => {
     );
     expect(why(offeredActionsFor({ ...frame, processes, flights: [flight] }, 'message:1207.25'))).toEqual([
       '',
-      'store-1 is down: its connection closes right after this message',
+      'store 1 is down: its connection closes right after this message',
     ]);
   });
 });

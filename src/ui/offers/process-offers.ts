@@ -6,8 +6,8 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { stopsGracefully } from '../../model/servers.ts';
 import { workerCountChange } from '../../scenario/document/clicks.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say } from '../strings/index.ts';
+import { processName } from '../base/server-name.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
@@ -51,7 +51,7 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
         .map((to) => ({
           ...offerProcessAction(
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
-            say.offers.moveSpan(detail, say.story.process(to)),
+            say.offers.moveSpan(detail, processName(to)),
             [
               ...targetRefs,
               refTo.capture(to),
@@ -70,13 +70,13 @@ function captureOffers(frame: Frame): readonly OfferedMenuAction[] {
     ];
   });
   const drainOffers = captures.map((process) =>
-    offerProcessAction({ do: 'drainCapture', process }, say.offers.drain(say.story.process(process)), [
+    offerProcessAction({ do: 'drainCapture', process }, say.offers.drain(processName(process)), [
       refTo.capture(process),
       refTo.process(process),
     ]),
   );
   const addCaptureOffers = (captures.length === 0 ? [] : frame.azs).map(({ id: zone }) =>
-    offerProcessAction({ do: 'addCapture', az: zone }, say.offers.addCapture(zoneNameIn(frame, zone)), [
+    offerProcessAction({ do: 'addCapture', az: zone }, say.offers.addCapture(namesOf(frame).bareZone(zone)), [
       refTo.zone(zone),
       ...frame.captures
         .filter((row) => row.az === zone)
@@ -107,7 +107,7 @@ function changefeedsIntoCluster({ changefeeds, targets }: Frame): EntityRef[] {
 
 export function processDisplayName(frame: Frame, id: ProcessId): string {
   const store = frame.stores.find((row) => row.process === id);
-  if (store === undefined) return say.story.process(id);
+  if (store === undefined) return processName(id);
   const name = say.map.storeName(store.id);
   return store.cluster === 'upstream' ? name : say.offers.ofSecondCluster(name);
 }

@@ -1,9 +1,8 @@
 import type { Action, ActionKind } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { acceptsActions } from '../base/playable.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { isOneClickAction, type OfferedMenuAction } from './offer.ts';
 
 /** The refusals that do not depend on an action's parameters. */
@@ -48,7 +47,7 @@ const HAS_TARGET: Partial<Record<ActionKind, (frame: Frame) => boolean>> = {
 function whyNoneOfKind(kind: ActionKind, refusal: RefusalStatement, frame: Frame): string {
   // Only one kind of sink needs the downstream cluster.
   const isOfSink = kind === 'createChangefeed' && refusal[0] === 'no.downstream';
-  if (OF_ANY_VALUES.has(refusal[0]) && !isOfSink) return describeCause(refusal, frame);
+  if (OF_ANY_VALUES.has(refusal[0]) && !isOfSink) return tell(refusal, namesOf(frame));
   return HAS_TARGET[kind]?.(frame) === false ? say.offers.noTarget : '';
 }
 
@@ -68,7 +67,7 @@ export function markRefusedActions<O extends OfferedMenuAction>(
     const isAny = !isOneClickAction(offer) && offer.isAnyOfKind === true;
     return {
       ...offer,
-      impossible: isAny ? whyNoneOfKind(offer.action.do, refusal, frame) : describeCause(refusal, frame),
+      impossible: isAny ? whyNoneOfKind(offer.action.do, refusal, frame) : tell(refusal, namesOf(frame)),
     };
   });
 }

@@ -1,8 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import {
   offerFormAction,
   type OfferedMenuAction,
@@ -21,7 +20,7 @@ export function offeredStoreActions(frame: Frame): readonly OfferedMenuAction[] 
     ...offeredPdSettings(frame),
     ...(stores.length === 0 ? [] : [offerProcessAction({ do: 'rollingRestart' }, rollingRestart, storeRefs)]),
     ...frame.azs.map(({ id }) =>
-      offerProcessAction({ do: 'addStore', az: id }, addStore(zoneNameIn(frame, id)), [refTo.zone(id)]),
+      offerProcessAction({ do: 'addStore', az: id }, addStore(namesOf(frame).bareZone(id)), [refTo.zone(id)]),
     ),
   ];
 }

@@ -1,15 +1,14 @@
 import type { Frame } from '../../model/frame.ts';
 import { whereLeadersAre } from '../../model/placement/leader-zones.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { offerProcessAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
 /** Returns the menu actions that power a whole zone off and on, and that place its leaders. */
 export function offeredZoneActions(frame: Frame): readonly OfferedMenuAction[] {
   return frame.azs.flatMap(({ id }) => {
-    const name = zoneNameIn(frame, id);
+    const name = namesOf(frame).bareZone(id);
     const zoneServers = frame.processes.filter((process) => process.az === id && process.kind !== 'client');
     const down = zoneServers.filter((process) => process.health === 'down').length;
     const targetRefs = [refTo.zone(id)];
@@ -33,7 +32,7 @@ function offeredLeaderPlacements(frame: Frame, az: string): readonly OfferedMenu
     .map((where) =>
       offerProcessAction(
         { do: 'placeLeaders', az, where },
-        say.offers.placeLeaders[where](zoneNameIn(frame, az)),
+        say.offers.placeLeaders[where](namesOf(frame).bareZone(az)),
         [refTo.zone(az)],
       ),
     );

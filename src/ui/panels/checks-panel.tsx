@@ -7,6 +7,7 @@ import { TextPiecesWithTerms } from '../glossary/term.tsx';
 import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { usePage, useUiFields } from '../state/context.ts';
 import { caveatTitle } from '../state/outcome-labels.ts';
+import { useNames } from '../state/use-names.ts';
 import { formatCount } from '../strings/format.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
 import type { TermId } from '../strings/terms.ts';
@@ -24,6 +25,7 @@ function reachable(area: HTMLElement | null): void {
  * active faults and the alerts.
  */
 export function ChecksPanel() {
+  const names = useNames();
   const { controller } = usePage();
   const { shown, marks, scenario } = useUiFields('shown', 'marks', 'scenario');
   const checks = shown?.checks ?? [];
@@ -41,7 +43,7 @@ export function ChecksPanel() {
           className="mb-2 flex w-full items-baseline gap-3 rounded-md border border-bad bg-bad-soft px-3 py-2 text-left text-xs text-bad"
         >
           <span className="num shrink-0">{formatTimeToMs(mark.at)}</span>
-          <span className="flex-1">{tell(mark.says)}</span>
+          <span className="flex-1">{tell(mark.says, names)}</span>
           {times > 1 && <span className="num shrink-0">{say.checks.times(formatCount(times))}</span>}
         </button>
       ))}
@@ -58,8 +60,8 @@ export function ChecksPanel() {
           key={caveat.id}
           className="mb-2 rounded-md border border-warn bg-warn-soft px-3 py-2 text-xs text-warn"
         >
-          <b className="block font-semibold">{caveatTitle(caveat)}</b>
-          {tell(caveat.says)}
+          <b className="block font-semibold">{caveatTitle(caveat, names)}</b>
+          {tell(caveat.says, names)}
         </p>
       ))}
       {faults.length > 0 && (
@@ -67,7 +69,7 @@ export function ChecksPanel() {
           <h3 className="mb-1 text-xs font-semibold">{say.checks.faults}</h3>
           {faults.map((fault) => (
             <div key={fault.id} className="flex items-center gap-3 border-t border-hairline py-[5px] text-xs">
-              <span className="flex-1">{tell(fault.says)}</span>
+              <span className="flex-1">{tell(fault.says, names)}</span>
               <span className="num text-2xs text-ink-3">{formatTimeToMs(fault.since)}</span>
               <Button
                 className="min-h-[24px]"

@@ -6,6 +6,7 @@ import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { RAW_ACTIONS } from '../../model/actions/raw.ts';
 import { TXN_ACTIONS } from '../../model/actions/txn.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell, eventLogText } from '../strings/index.ts';
 import { bankAccountRangesOf } from '../subjects/banks.ts';
 import { CodeInput, Button } from '../widgets/controls.tsx';
@@ -15,6 +16,7 @@ const RAW_ACTION_NAMES: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
 /** A console for RawKV, transaction and disaster recovery commands. A typed line is sent at the playhead, and the simulated cluster answers. */
 export function ConsolePanel() {
+  const names = useNames();
   const { controller } = usePage();
   const answers = useUi((state) => state.console);
 
@@ -49,12 +51,14 @@ export function ConsolePanel() {
             >
               <span className="num mr-2 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
               <span className="num mr-2 break-all text-ink">{record.event.typed}</span>{' '}
-              <span className="num inline-block break-all text-ink-2">→ {tell(record.event.answer)}</span>
+              <span className="num inline-block break-all text-ink-2">
+                → {tell(record.event.answer, names)}
+              </span>
             </button>
           ) : (
             <p key={record.n} className="py-[3px] text-ink-2">
               <span className="num mr-2 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
-              {eventLogText(record.event)}
+              {eventLogText(record.event, names)}
             </p>
           ),
         )}
@@ -89,6 +93,7 @@ function Example({ onStart }: { onStart: () => void }) {
 
 /** The console's input line. The up and down arrow keys recall earlier lines. */
 function Prompt() {
+  const names = useNames();
   const { controller } = usePage();
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState('');
@@ -116,7 +121,7 @@ function Prompt() {
     setProblem('');
     const actionResult = await controller.act(action.value, { keeps: 'script', continues: 'if-ended' });
     if (!actionResult.ok) {
-      setProblem(tell(actionResult.error));
+      setProblem(tell(actionResult.error, names));
       // Put the refused command back into the input to be corrected, unless the user has begun to type another.
       setLine((next) => next || line);
     }

@@ -2,6 +2,7 @@ import type { CSSProperties } from 'react';
 import type { Inspection, InspectionFact } from '../../model/inspection.ts';
 import { findTerm } from '../glossary/split.ts';
 import { Term } from '../glossary/term.tsx';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 
 type Fact = InspectionFact<string>;
@@ -23,12 +24,13 @@ export function InspectorFacts({
   inspection: Inspection<string>;
   before: Inspection<string> | null;
 }) {
+  const names = useNames();
   // Skip the group of facts that another component shows: `LagCause` shows what holds a changefeed back, and `FollowerProgressTable` a
   // Region's follower progress.
-  const shownElsewhere = tell([
-    'inspect.label',
-    inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress',
-  ]);
+  const shownElsewhere = tell(
+    ['inspect.label', inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress'],
+    names,
+  );
   const groups = Map.groupBy(
     inspection.facts.filter(({ group }) => !group.startsWith(shownElsewhere)),
     ({ group }) => group,
@@ -54,8 +56,9 @@ export function InspectorFacts({
 }
 
 function Row({ fact, was = fact.value }: { fact: Fact; was: string | undefined }) {
+  const names = useNames();
   const isLongText = fact.value.length > TEXT_MIN;
-  const isRate = RATE_LABELS.some((label) => tell(['inspect.label', label]) === fact.name);
+  const isRate = RATE_LABELS.some((label) => tell(['inspect.label', label], names) === fact.name);
   const term = findTerm(fact.term) ?? findTerm(fact.name);
   return (
     <dd data-text={isLongText || undefined} title={isRate ? say.range.lastSeconds(1) : undefined}>

@@ -1,19 +1,17 @@
 import { ChevronDown, Download } from 'lucide-react';
 import type { Frame } from '../../model/frame.ts';
 import type { Inspection } from '../../model/inspection.ts';
-import { withDisplayNames } from '../../model/log.ts';
-import { shortenTimestampsInText } from '../../model/ts.ts';
 import { formatInspection } from '../../model/words/format-inspection.ts';
 import { ActionMenuItems } from '../actions/action-menu-items.tsx';
 import { zipFiles } from '../base/archive.ts';
 import { saveFile } from '../base/file.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { asLine } from '../base/server-name.ts';
 import { diffInspections } from '../offers/inspection-changes.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
 import { offeredActionsFor } from '../offers/offers.ts';
 import { useUiFields, usePage } from '../state/context.ts';
-import { say, currentVocabulary } from '../strings/index.ts';
+import { say, currentVocabulary, namesOf } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { ClusterViewSwitchInTitle } from '../widgets/cluster-view-switch.tsx';
 import { DeselectButton } from '../widgets/deselect-button.tsx';
@@ -48,10 +46,8 @@ export function InspectorPanel() {
     <div className="@container relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
         <ClusterViewSwitchInTitle />
-        <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
-          {capitaliseWithServerNames(now.title)}
-        </h3>
-        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">{withDisplayNames(now.subtitle)}</p>
+        <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">{asLine(now.title)}</h3>
+        <p className="min-w-0 flex-1 text-2xs break-words text-ink-2">{now.subtitle}</p>
         <Actions
           offers={offeredActionsFor(frame, selection).toSorted((a, b) => selectionRank(b) - selectionRank(a))}
         />
@@ -71,25 +67,15 @@ export function InspectorPanel() {
   );
 }
 
-/**
- * Formats an inspection for display: each peer is named by its store, and timestamps are short. The engine's facts keep peer ids, on which
- * scripts rely.
- */
-function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
+/** Formats an inspection for display, with each peer of the inspected Region named by its store. */
+function worded(inspection: Inspection, frame: Frame): Inspection<string> {
   const region = regionOfRef(inspection.ref);
-  const byStore = (words: string, id: string) => {
-    const row = peers.find((each) => each.region === region && each.peer === Number(id));
-    return row === undefined ? words : say.map.storeName(row.store);
+  const names = namesOf(frame);
+  const peer = (id: number) => {
+    const row = frame.peers.find((each) => each.region === region && each.peer === id);
+    return row === undefined ? names.peer(id) : say.map.storeName(row.store);
   };
-  const { facts, ...rest } = formatInspection(inspection, currentVocabulary());
-  return {
-    ...rest,
-    subtitle: shortenTimestampsInText(rest.subtitle),
-    facts: facts.map((fact) => ({
-      ...fact,
-      value: shortenTimestampsInText(fact.value).replaceAll(/\bpeer (\d+)/g, byStore),
-    })),
-  };
+  return formatInspection(inspection, currentVocabulary(), { ...names, peer });
 }
 
 function Changes({ before, now }: { before: Inspection<string>; now: Inspection<string> }) {

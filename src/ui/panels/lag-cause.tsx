@@ -2,18 +2,16 @@ import { describeWait } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { ChangefeedRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import type { WaitChainLink } from '../../model/words/causes.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { refTo } from '../base/refs.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { formatAge } from '../strings/format.ts';
 import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { usePage, useUiFields } from '../state/context.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 
 /**
  * Says in a sentence why a changefeed lags, and lists the chain of causes below. Each link selects its entity. If a command is at the root,
@@ -28,7 +26,7 @@ export function LagCause({ frame, changefeed }: { frame: Frame; changefeed: Chan
       <p className="chart-voice text-[17px] leading-[21px]">
         {cause === null
           ? calm
-          : describeCause(describeWait({ what: ['waiter.changefeed', changefeed.id], cause }), frame)}
+          : tell(describeWait({ what: ['waiter.changefeed', changefeed.id], cause }), namesOf(frame))}
       </p>
       {cause !== null && <Chain frame={frame} cause={cause} from={refTo.changefeed(changefeed.id)} />}
     </section>
@@ -53,17 +51,17 @@ function Chain({ frame, cause, from }: { frame: Frame; cause: Cause; from: Entit
       {chain.map((link, index) => (
         <Step
           key={`${index}/${link[0]}`}
-          words={describeCause(link, frame)}
+          words={tell(link, namesOf(frame))}
           onClick={() => controller.select(refOf(link) ?? from)}
         />
       ))}
       <Step
-        words={describeCause(['wait.since', says, sinceMs, remainingMs], frame)}
+        words={tell(['wait.since', says, sinceMs, remainingMs], namesOf(frame))}
         onClick={() => controller.select(process === undefined ? from : refTo.process(process))}
       />
       {command !== undefined && (
         <Step
-          words={`${say.lane[isUserAdded(command) ? 'byYou' : 'byStory'](formatTimeToMs(command.at))}: ${withDisplayNames(commandLabel(command, commands))}`}
+          words={`${say.lane[isUserAdded(command) ? 'byYou' : 'byStory'](formatTimeToMs(command.at))}: ${commandLabel(command, commands, namesOf(frame))}`}
           onClick={() => controller.pauseAt(command.at)}
         />
       )}

@@ -1,14 +1,14 @@
 import { useEffect, useRef } from 'react';
 import type { LogLine } from '../../model/log.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import type { Names } from '../../model/names.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-import { formatTs, shortenTimestampsInText } from '../../model/ts.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { processName, asLine } from '../base/server-name.ts';
 import type { UiState } from '../state/store.ts';
+import { useNames } from '../state/use-names.ts';
 import { formatCount } from '../strings/format.ts';
 import { refTo, existsInFrame } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -62,7 +62,7 @@ export function LogPanel() {
 
 function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { isNow: boolean }) {
   const { controller, store } = usePage();
-  const line = withTxnNames(lineOfRecord(record, store.getState()), record.event, txnNames);
+  const line = lineOfRecord(record, store.getState(), withTxnNames(useNames(), record.event, txnNames));
   const goToEvent = () => {
     controller.pauseAt(record.at);
     const ref = refOfEvent(record.event);
@@ -73,13 +73,13 @@ function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { i
     <button
       type="button"
       data-line={record.n}
-      title={withDisplayNames(record.by)}
+      title={processName(record.by)}
       onClick={goToEvent}
       className={`flex min-h-[24px] w-full items-baseline gap-3 border-t border-hairline px-[14px] py-[3px] text-left text-xs -outline-offset-2 hover:bg-shade ${isNow ? 'bg-shade' : ''}`}
     >
       <span className="num shrink-0 text-2xs text-ink-3">{formatTimeToMs(record.at)}</span>
       <span className={`min-w-0 flex-1 break-words ${toneOf(record.event)}`}>
-        {capitaliseWithServerNames(line)}
+        {asLine(line)}
         {others !== undefined && say.log.others['request' in record.event ? 'requests' : 'senders'](others)}
       </span>
       {times > 1 && (
@@ -95,27 +95,32 @@ function LogRow({ record, count: times, others, txnNames, isNow }: LogLine & { i
 }
 
 /** Formats a log line. A command's line also says whether the script or the user gave the command, which only the page knows. */
-function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
-  if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return eventLogText(event);
+function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState, names: Names): string {
+  if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return eventLogText(event, names);
   const addedCommands = commands
     .filter((command) => command.at === at && command.do === event.action)
     .filter(userAddedPredicate(original));
   const authorLabelKey = addedCommands.every((command) => isTestWrite(command, commands))
     ? 'byTest'
     : 'byYou';
-  if (event.action === 'continueRun') return eventLogText(event);
+  if (event.action === 'continueRun') return eventLogText(event, names);
   return say.log[addedCommands.length === 0 ? 'byScript' : authorLabelKey](
-    event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
+    event.kind === 'command.applied'
+      ? tell(event.says, names)
+      : say.timeline.refused(tell(event.reason, names)),
   );
 }
 
-/** Replaces the start timestamps in a deadlock's line with the names of their transactions. */
-function withTxnNames(line: string, event: TraceEvent, names: LogLine['txnNames'] = []): string {
-  if (event.kind !== 'txn.deadlock') return line;
-  return event.cycle.reduce((text, ts, i) => {
-    const name = names[i] ?? null;
-    return name === null ? text : text.replace(shortenTimestampsInText(formatTs(ts)), () => `“${name}”`);
-  }, line);
+/** Returns names that write a transaction's name, if it has one, in place of its start ts in a deadlock's line. */
+function withTxnNames(names: Names, event: TraceEvent, txnNames: LogLine['txnNames'] = []): Names {
+  if (event.kind !== 'txn.deadlock') return names;
+  return {
+    ...names,
+    ts(ts) {
+      const name = txnNames[event.cycle.indexOf(ts)] ?? null;
+      return name === null ? names.ts(ts) : `“${name}”`;
+    },
+  };
 }
 
 function Filters() {

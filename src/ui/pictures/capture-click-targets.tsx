@@ -2,6 +2,7 @@ import { Fragment } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import type { Rect } from '../base/geometry.ts';
+import { processName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 import { StageButton } from '../stage/stage-button.tsx';
 import { InlineRepairButton } from '../stage/inline-repair-button.tsx';
@@ -40,7 +41,7 @@ export function CaptureClickTargets({
             target={refTo.process(process)}
             frame={frame}
             words={words[verb]}
-            name={say.story.mend(words[verb], say.story.process(process))}
+            name={say.story.mend(words[verb], processName(process))}
             action={{ do: verb, process }}
             box={mendOf(index)}
           />

@@ -1,9 +1,9 @@
 import { greatest } from 'd3-array';
 import type { Ts } from '../../model/ts.ts';
-import { LOGICAL_PER_TICK, physicalMs, TS_ZERO } from '../../model/ts.ts';
+import { LOGICAL_PER_TICK, physicalMs, TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { storeIdOf } from '../base/server-name.ts';
-import { formatAge, shortTs } from '../strings/format.ts';
+import { formatAge } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { TimestampClock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, SvgFigure, firstFittingLabel, processTitle, Text, boldTextWidth } from './drawing.tsx';
@@ -106,7 +106,7 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
   const labelledVersions = dropCrowdedItems(
     versions.toReversed(),
     x,
-    boldTextWidth(shortTs(pastTs), Math.max(11, 0.85 * em)) + em,
+    boldTextWidth(formatShortTs(pastTs), Math.max(11, 0.85 * em)) + em,
   );
   const pinY = axisY - 2.4 * em;
   return (
@@ -134,7 +134,7 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
             </Text>
             {labelledVersions.includes(version) && (
               <Text x={0} y={axisY + 0.9 * em} align="middle" size={Math.max(0.85, 11 / em)}>
-                {shortTs(version.ts)}
+                {formatShortTs(version.ts)}
               </Text>
             )}
           </g>
@@ -257,8 +257,10 @@ function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
 
 function readingOf({ ts, tag, leads, isBehind }: TimestampClock, pastTs: Ts, hasRoom: boolean): string {
   if (isBehind && pastTs - ts > LOGICAL_PER_TICK)
-    return shortTs(ts) + say.pictures.clocks.behind(formatAge(physicalMs(pastTs) - physicalMs(ts)));
-  return tag?.ts === ts - 1 && leads && hasRoom ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
+    return formatShortTs(ts) + say.pictures.clocks.behind(formatAge(physicalMs(pastTs) - physicalMs(ts)));
+  return tag?.ts === ts - 1 && leads && hasRoom
+    ? `${formatShortTs(ts)} = ${say.maxTs.plusOne}`
+    : formatShortTs(ts);
 }
 
 /** Draws a clock's position before it jumped, or the batch that a cache has flushed, and an arrow from there. */

@@ -1,9 +1,8 @@
 import { linkVertical } from 'd3-shape';
-import { TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { clamp } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { crossesSyncpoint, type CommitHistoriesPicture } from '../subjects/histories.ts';
 import { Box, SvgFigure, firstFittingLabel, Text, boldTextWidth } from './drawing.tsx';
@@ -135,7 +134,7 @@ function Commit({
   const isFilled = isCurrentCommit || picture.commits.before.at(-1)?.ts === ts;
   const isSumWrong = sum !== null && sum !== picture.rightSum;
   const hasNote = isLater && h >= 2.5 * em && (hasTimestamps || isCurrentCommit || isUndone);
-  const notes = { undone: words.undone, now: words.now, ts: shortTs(ts) };
+  const notes = { undone: words.undone, now: words.now, ts: formatShortTs(ts) };
   const size = isLater && w > 4 * em ? 1.25 : 1;
   // Among a bank's sums, a bare number of rows would read as a sum.
   const ofRows = [words.rows(rows), picture.rightSum === null ? String(rows) : '–'];
@@ -216,7 +215,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimest
   const words = say.histories;
   const pair = pairs.at(-1);
   const [above, below] = [band.y - 0.95 * em, band.y + band.h + 0.95 * em];
-  const w = boldTextWidth(shortTs(pair?.secondaryTs ?? TS_ZERO), em) + 1.4 * em;
+  const w = boldTextWidth(formatShortTs(pair?.secondaryTs ?? TS_ZERO), em) + 1.4 * em;
   const endpoints =
     pair === undefined
       ? []
@@ -243,7 +242,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimest
             data-tone="deep"
           />
           <Text x={lineX} y={y} align="middle" tone="on" isBold>
-            {shortTs(ts)}
+            {formatShortTs(ts)}
           </Text>
           {!isNarrow && (
             <Text x={lineX - w / 2 - 0.6 * em} y={y} align="end" tone="water" isBold={y === above}>
@@ -395,7 +394,7 @@ function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em
                   <Box x={x / 2 + 3} y={rowY - 0.72 * em} w={w - 6} h={1.44 * em} tone="deep" />
                 )}
                 <Text x={(x + w) / 2} y={rowY} align="middle" tone={tone} isBold={tone === 'on'}>
-                  {shortTs(primaryTs)} ↔ {shortTs(secondaryTs)}
+                  {formatShortTs(primaryTs)} ↔ {formatShortTs(secondaryTs)}
                 </Text>
               </g>
             );

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import type { Point, Rect } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
+import { processName } from '../base/server-name.ts';
 import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
 
 /** Primitives shared by the pictures that are drawn in SVG. `drawing.css` gives each tone its colours. */
 
@@ -159,6 +159,6 @@ export function Arrow({
 
 /** Returns a process's display name: `capture-a` as "Capture A", `store-2` as "Store 2". Other servers keep their ids. */
 export function processTitle(process: string): string {
-  const name = say.story.process(process);
+  const name = processName(process);
   return name === process ? name : sentenceCase(name);
 }

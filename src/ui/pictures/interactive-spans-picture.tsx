@@ -1,4 +1,5 @@
 import type { Frame } from '../../model/frame.ts';
+import { processName } from '../base/server-name.ts';
 import { applyClickedAction } from '../state/apply-click.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -34,7 +35,7 @@ export function InteractiveSpansPicture({ picture, frame }: { picture: Picture; 
                   ? []
                   : {
                       box: cell(row, column),
-                      name: say.pictures.spans.to(say.story.process(to)),
+                      name: say.pictures.spans.to(processName(to)),
                       take: () =>
                         void applyClickedAction(controller, { do: 'moveSpan', changefeed, key, to }),
                     },

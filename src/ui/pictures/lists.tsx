@@ -1,8 +1,8 @@
 import type { Frame } from '../../model/frame.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import { formatShortTs } from '../../model/ts.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
-import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { processTitle } from './drawing.tsx';
 import { roleOrHealthText } from './status.ts';
@@ -48,7 +48,7 @@ export function CaptureList({ frame: { captures, changefeeds } }: { frame: Frame
       ))}
       {changefeeds.map(({ id, checkpointTs }) => (
         <li key={id}>
-          {say.pictures.lists.saved} <b>{shortTs(checkpointTs)}</b>
+          {say.pictures.lists.saved} <b>{formatShortTs(checkpointTs)}</b>
         </li>
       ))}
     </ul>

@@ -1,8 +1,7 @@
-import { TS_ZERO, type Ts } from '../../model/ts.ts';
+import { TS_ZERO, type Ts, formatShortTs } from '../../model/ts.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { rect } from '../base/geometry.ts';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { Text, boldTextWidth } from './drawing.tsx';
 import type { TimestampClock } from '../subjects/clocks.ts';
@@ -23,7 +22,7 @@ export function layoutMaxTsTag(
   if (tag === undefined) return null;
   const words = say.maxTs;
   const fontPx = Math.max(11, 0.8 * em);
-  const name = tag.ts === TS_ZERO ? words.none : words.tag(shortTs(tag.ts));
+  const name = tag.ts === TS_ZERO ? words.none : words.tag(formatShortTs(tag.ts));
   const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
   // If a clock is behind its max ts, the max-ts tag is in the same row as the clock's dial and reading. In a tall, narrow row, put the tag
   // below them.

@@ -2,6 +2,7 @@ import type { UndoRecoveryRow } from '../../model/frame.ts';
 import { parseAccountBalance, shortSql } from '../../model/short-sql.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { clamp, type Point, type Rect } from '../base/geometry.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import type { CommitHistoriesPicture } from '../subjects/histories.ts';
@@ -23,6 +24,7 @@ const ROWS_MAX = 5;
  * transactions, and shows the current one as SQL.
  */
 export function RecoveryCards(props: Props) {
+  const names = useNames();
   const {
     picture: { way, undo, refusal, awaitsLock },
     layout: { em, left, lineX, isNarrow },
@@ -35,7 +37,7 @@ export function RecoveryCards(props: Props) {
   const note =
     refusal === null
       ? notes[firstTrueKey({ waits: way === null, reads: undo?.phase === 'reads' }, 'none')]
-      : say.story.failed(tell(refusal));
+      : say.story.failed(tell(refusal, names));
   return (
     <>
       {way !== null &&

@@ -2,10 +2,13 @@ import type { TargetRow } from '../../model/frame.ts';
 import type { SentCommit, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
 import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
+import { formatShortTs } from '../../model/ts.ts';
 import { rect, type Rect } from '../base/geometry.ts';
+import { processName } from '../base/server-name.ts';
 import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
-import { formatCount, shortTs, valueWithoutPadding } from '../strings/format.ts';
+import { useNames } from '../state/use-names.ts';
+import { formatCount, valueWithoutPadding } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { CaptureClickTargets } from './capture-click-targets.tsx';
 import { Arrow, Box, SvgFigure, firstFittingLabel, SqlText, Text } from './drawing.tsx';
@@ -45,7 +48,7 @@ export function CaptureSorterPicture({
           <>
             <SvgFigure
               area={{ ...area, em }}
-              name={say.sorter.described(view.depth, shortTs(view.watermark))}
+              name={say.sorter.described(view.depth, formatShortTs(view.watermark))}
               data-picture="sorter"
               data-watermark={view.watermark}
               data-depth={view.depth}
@@ -98,7 +101,7 @@ function Labels({
   const x = hasShortLabels ? 4 : 0.9 * em;
   const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
   // The title shares its line with a commit timestamp or that column's heading, so leave room for a typical timestamp.
-  const titleRoomW = left - x - 0.6 * em - textWidth('0,000 · 0', { px: em, weight: 600, tabular: true });
+  const titleRoomW = left - x - 0.6 * em - textWidth('0,000#0', { px: em, weight: 600, tabular: true });
   const hasTitle = hasStamps && textWidth(words.title, { px: 1.1 * em, weight: 600 }) < titleRoomW;
   return (
     <>
@@ -107,7 +110,7 @@ function Labels({
       </Text>
       {view.process !== null && !hasShortLabels && (
         <Text parts="sorter:name" x={x} y={2.35 * em}>
-          {words.inside(say.story.process(view.process))}
+          {words.inside(processName(view.process))}
         </Text>
       )}
       {headingY !== null && (
@@ -121,7 +124,7 @@ function Labels({
       {!hasShortLabels && (
         <>
           <Text x={left - 0.6 * em} y={markY + 0.2 * em} align="end" tone="water" isBold>
-            {hasStamps && shortTs(view.watermark)}
+            {hasStamps && formatShortTs(view.watermark)}
           </Text>
           {saysComplete && (
             <Text x={x} y={markY + 1.3 * em}>
@@ -181,7 +184,7 @@ function Stream({
 }: Props & { column: SorterLayout['columns'][number] }) {
   const { region, x, w, surface: surfaceSpace, level, resolved, isScanning, isLowest } = column;
   const words = say.sorter;
-  const ts = hasStamps ? shortTs(resolved) : 'ts';
+  const ts = hasStamps ? formatShortTs(resolved) : 'ts';
   const waveCount = Math.max(1, Math.round(w / 22));
   const wavePath = `M${x} ${level}q${w / waveCount / 2} -3 ${w / waveCount} 0${`t${w / waveCount} 0`.repeat(waveCount - 1)}`;
   const labelChoices = [
@@ -223,12 +226,13 @@ function Stream({
 
 /** Draws the waiting and the sent commits. A commit keeps its React key when it is sent, so that it slides down through the watermark. */
 function Lines({ view: { sent, held }, layout }: Props) {
+  const names = useNames();
   const { em, left, hasShortLabels, chipH, hasStamps } = layout;
   const [first] = layout.sent;
   const stamp = (ts: Ts) =>
     hasStamps && (
       <Text x={left - 0.6 * em} y={0} align="end">
-        {hasShortLabels ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
+        {formatShortTs(ts)}
       </Text>
     );
   const sentLines = layout.sent.slice(held === null ? 0 : 1).flatMap((box, i) => {
@@ -299,7 +303,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
           <Box {...first} tone="pale" />
           <Text x={first.x + 0.7 * em} y={first.y + first.h / 2} tone="accent">
             {fitTextToWidth(
-              say.sorter.held(held.rows, tell(held.by)),
+              say.sorter.held(held.rows, tell(held.by, names)),
               { px: em, tabular: true },
               first.w - 1.4 * em,
             )}

@@ -3,14 +3,13 @@ import { clamp } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { drawDot, withOpacity, horizontalLine, verticalLine, penTextWidth } from '../base/pen.ts';
 import type { TextStyle } from '../base/pen.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { columnGapFor } from '../stage/layout.ts';
 import { paintArrowhead } from '../stage/paint-writes.ts';
 import { xOfWrite } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { secondsWithTenths } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { ageScale } from '../tide/age-scale.ts';
 import { nameLevels } from '../tide/level-names.ts';
 import { paintLineToRootCause, tideWithStripAbove } from '../tide/paint-cause-line.ts';
@@ -253,7 +252,7 @@ function paintNames(
     },
     {
       name: words.safeTs,
-      means: words.safeMeans(zoneNameIn(frame, reader.az)),
+      means: words.safeMeans(namesOf(frame).bareZone(reader.az)),
       colour: colours.deep,
       at: first?.safeY ?? null,
     },

@@ -4,7 +4,6 @@ import type { ReadRow } from '../../model/read-rows.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextWidth } from '../base/pen.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
@@ -20,7 +19,7 @@ import { hasRangeButtonsBesideTitle } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { briefDuration, seconds, secondsWithTenths, formatAxisTickMs } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { timestampAgeUs } from '../tide/paint-resolved-ts-view.ts';
 import {
   requestedStalenessUs,
@@ -288,7 +287,7 @@ function agePlot(
   const titleY = box.y + Math.max(10, 14 * unit);
   const askedY = stalenessUs === null ? Infinity : yOfValue(values, stalenessUs);
   const title = text(
-    words.chart.age(zoneNameIn(frame, reader.az)),
+    words.chart.age(namesOf(frame).bareZone(reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
     // Move the plot's title if the dashed line of the requested staleness would run through it.
     Math.abs(askedY - titleY) < 9 ? askedY + 10 : titleY,

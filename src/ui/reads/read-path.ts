@@ -2,7 +2,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { ReadRow } from '../../model/read-rows.ts';
 import type { SimTime } from '../../model/time.ts';
 import { storesById } from '../base/lookup.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { hasReadJustEnded } from './readers.ts';
 import type { ShownReadClient } from './readers.ts';
 
@@ -45,5 +45,5 @@ export function describeReadWaitOrFailure(
   if (isRootThere && peer !== undefined && peer.commit > peer.applied)
     return words.waitsForApply(peer.commit);
   if (refusedBy !== 0) return words.notReady;
-  return trouble === null ? words.waits : tell(trouble);
+  return trouble === null ? words.waits : tell(trouble, namesOf(frame));
 }

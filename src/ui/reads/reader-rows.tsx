@@ -4,13 +4,12 @@ import type { ReadRow } from '../../model/read-rows.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
 import { briefDuration, bytesPerS, usd } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { layoutReadClients } from './layout-readers.ts';
 import type { PlacedReadClient } from './layout-readers.ts';
 import { isReadClientUnanswered, readPolicyName, readClientsAt, readLatencyUs } from './readers.ts';
@@ -66,7 +65,7 @@ function Pill({ reader, pill, frame, layout, lit }: StageRowProps & PlacedReadCl
   return (
     <StageButton
       target={ref}
-      name={say.reads.spoken(reader.id, zoneNameIn(frame, reader.az), name, state)}
+      name={say.reads.spoken(reader.id, namesOf(frame).bareZone(reader.az), name, state)}
       description={reader.process}
       className="stage-reader"
       state={reader.state}

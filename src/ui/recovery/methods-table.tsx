@@ -2,6 +2,7 @@ import { DRILL_RECOVERY_METHODS } from '../../model/drill.ts';
 import type { DataLoss, DrillRecoveryMethod, DisasterForecast, DrillResult } from '../../model/drill.ts';
 import { LegendLine } from '../chart/legend-line.tsx';
 import { useColours } from '../chart/use-colours.ts';
+import { useNames } from '../state/use-names.ts';
 import { formatAge, formatCount } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { recoveryMethodStroke } from './method-stroke.ts';
@@ -66,10 +67,11 @@ export function RecoveryMethodsTable({
 }
 
 function Figures({ expected, rehearsal }: { expected: DataLoss | null; rehearsal: DrillResult | undefined }) {
+  const names = useNames();
   const refusal = rehearsal?.refusal ?? null;
   const loss = rehearsal?.report ?? expected;
   const rtoMs = rehearsal?.report?.rtoMs;
-  if (refusal !== null) return <Remark words={tell(refusal)} />;
+  if (refusal !== null) return <Remark words={tell(refusal, names)} />;
   if (rtoMs === null && rehearsal?.way !== 'nothing') return <Remark words={say.recovery.neverEnds} />;
   if (loss === null) return <Remark words="…" />;
   return (

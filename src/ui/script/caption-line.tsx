@@ -1,13 +1,13 @@
 import { Trash2 } from 'lucide-react';
 import { useRef, useState } from 'react';
 import { fail, ok } from '../../base/result.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs, parseDuration } from '../../model/time.ts';
 import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { CaptionPicture } from '../../model/picture.ts';
 import type { CaptionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { processName, asLine } from '../base/server-name.ts';
+import { useNames } from '../state/use-names.ts';
 import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from './authoring.ts';
 import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -35,6 +35,7 @@ interface Props {
 
 /** The form row that edits one caption: its moment, its text, its picture, what it points at, and its button's label. */
 export function CaptionLine({ run, beat, shown, next, number, isMissed, bindings, remove }: Props) {
+  const names = useNames();
   const { id, on } = beat;
   const untilUs = useUi((state) => state.untilUs);
   const marks = useUi((state) => state.marks);
@@ -49,9 +50,7 @@ export function CaptionLine({ run, beat, shown, next, number, isMissed, bindings
   const unreachedLabel = isMissed ? say.author.never : say.author.notYet;
   const nextAt = next === undefined ? null : captionTimeOf(next, marks);
   const toNext =
-    captionAt === null || nextAt === null
-      ? ''
-      : capitaliseWithServerNames(playButtonLabel(commands, captionAt, nextAt));
+    captionAt === null || nextAt === null ? '' : asLine(playButtonLabel(commands, captionAt, nextAt, names));
   return (
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-tablet-sm:flex-wrap max-tablet-sm:justify-between max-tablet-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-tablet-sm:w-[240px]">
@@ -69,7 +68,7 @@ export function CaptionLine({ run, beat, shown, next, number, isMissed, bindings
               {say.author.bound(
                 on.role === 'leader' ? say.author.election : eventName(on.kind),
                 on.nth,
-                `${on.region === undefined ? '' : say.author.ofRegion(on.region)}${on.process === undefined ? '' : say.author.ofProcess(withDisplayNames(on.process))}`,
+                `${on.region === undefined ? '' : say.author.ofRegion(on.region)}${on.process === undefined ? '' : say.author.ofProcess(processName(on.process))}`,
               )}
             </span>
             <span className={`num text-2xs ${isMissed ? 'text-warn' : 'text-ink-3'}`}>

@@ -2,6 +2,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { CaptionPicture } from '../../model/picture.ts';
 import { refOfTrack } from '../base/refs.ts';
 import { useUi } from '../state/context.ts';
+import { useNames } from '../state/use-names.ts';
 import { say } from '../strings/index.ts';
 import { Select } from '../widgets/controls.tsx';
 import { captionTargetOf } from './authoring.ts';
@@ -16,6 +17,7 @@ interface Props {
 
 /** A menu that chooses what a caption points at: its current target, the selection, a part of its picture, or nothing. */
 export function CaptionTargetField({ points, picture, onChange }: Props) {
+  const names = useNames();
   const selectedTarget = useUi(({ selection }) => captionTargetOf(selection));
   const offeredTargets = useUi(({ shown, commands }) => targetsOffered(picture, shown, commands));
   const trackTargets = useTrackIds(picture).map(refOfTrack);
@@ -29,7 +31,7 @@ export function CaptionTargetField({ points, picture, onChange }: Props) {
         className="field max-w-[190px] text-2xs"
         value={points ?? ''}
         options={['', ...choices]}
-        labelOf={(ref) => (ref === '' ? say.author.nothing : targetName(ref))}
+        labelOf={(ref) => (ref === '' ? say.author.nothing : targetName(ref, names))}
         onChange={(ref) => onChange(ref || undefined)}
       />
     </label>

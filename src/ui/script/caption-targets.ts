@@ -1,5 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
+import type { Names } from '../../model/names.ts';
 import type { CaptionPicture, PictureId } from '../../model/picture.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { SELECTION_PATTERN } from '../../scenario/link/viewpoint.ts';
@@ -7,7 +8,7 @@ import { PICTURES } from '../../scenario/pictures/catalog.ts';
 import { pictureShows } from '../../scenario/pictures/targets.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { asLine } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 
 type Part = keyof typeof say.author.parts;
@@ -66,19 +67,20 @@ export function targetsOffered(
 }
 
 /** Derives a display name from a reference alone, since its entity may not exist at the playhead. */
-export function targetName(ref: EntityRef): string {
+export function targetName(ref: EntityRef, names: Names): string {
   const words = say.author;
   const parts: Readonly<Record<string, string>> = words.parts;
   const [kind, id = ''] = ref.split(':');
   if (kind === 'version') return words.version(id);
   if (kind === 'tide' && /^\d+$/.test(id)) return words.resolvedTsOf(id);
+  if (kind === 'process') return asLine(names.process(id));
+  if (kind === 'az') return names.bareZone(id);
   return (
     parts[ref] ??
-    capitaliseWithServerNames(
+    asLine(
       ref
         .replace(/^peer:(\d+)@/, 'Region $1 · store ')
         .replace(/^region:/, 'Region ')
-        .replace(/^(process|az):/, '')
         .replace(':', ' '),
     )
   );

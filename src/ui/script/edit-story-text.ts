@@ -3,7 +3,7 @@ import { fail, ok, type Result } from '../../base/result.ts';
 import { captionTimeOf, isAddedCaption, newCaptionId } from '../../scenario/document/captions.ts';
 import type { CaptionSpec } from '../../scenario/document/document.ts';
 import type { Page } from '../state/page.ts';
-import { tell } from '../strings/index.ts';
+import { tell, namesOf } from '../strings/index.ts';
 import {
   moveCaptionsBeforeUserActions,
   editableCaptionsOf,
@@ -40,7 +40,7 @@ export async function editStoryText(
     const names = ['title', 'shows', ...named.map(({ id }) => `beats.${id}`)];
     return ok({ document: next.value, authorship: keepsCaptions ? present : { clicks, captioned }, names });
   });
-  return editResult.ok ? editResult : fail(tell(editResult.error));
+  return editResult.ok ? editResult : fail(tell(editResult.error, namesOf(null)));
 }
 
 /** Shows the captions that a change to the run has hidden, by marking them as written for the run's present commands. */

@@ -15,6 +15,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { timelinePictureOf } from '../state/picture-in-view.ts';
 import { ruleById, ruleToExplain } from '../state/rules.ts';
 import type { UiState } from '../state/store.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, translateRule } from '../strings/index.ts';
 import { diagramSubjectFor } from '../subjects/for-story.ts';
 import { Select } from '../widgets/controls.tsx';
@@ -121,6 +122,7 @@ function ruleLabel(id: string): string {
 
 /** The checkboxes for what is drawn around a picture, for the Timeline's tracks, and for the details that it conceals. */
 function Options({ picture, onChange }: PartProps) {
+  const names = useNames();
   const { panes, details } = PICTURES[picture.show];
   const tracks = [...new Set([...useTrackIds(picture), ...(picture.tracks ?? [])])];
   if (panes.length + details.length + tracks.length === 0) return null;
@@ -148,7 +150,7 @@ function Options({ picture, onChange }: PartProps) {
       <Checkboxes
         label={words.onlyTracks}
         options={tracks}
-        labelOf={(track) => targetName(refOfTrack(track))}
+        labelOf={(track) => targetName(refOfTrack(track), names)}
         checked={picture.tracks ?? []}
         onChange={chooseTrack}
       />

@@ -8,7 +8,7 @@ import { pictureProblemOf } from '../../scenario/pictures/targets.ts';
 import { elementsNamed } from '../base/named-elements.ts';
 import { refsDrawnForEntity } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { targetName } from './caption-targets.ts';
 
 /** How often the preview is searched for a caption's target. The first search waits too, since pictures are loaded on demand. */
@@ -39,7 +39,7 @@ export function PictureWarning({ run, caption, shown, at }: Props) {
   return (
     problem !== null && (
       <output data-picture-problem={problem} className="w-full text-2xs text-warn">
-        {say.author.pictureProblems[problem](targetName(points ?? ''))}
+        {say.author.pictureProblems[problem](targetName(points ?? '', namesOf(run)))}
       </output>
     )
   );

@@ -1,15 +1,13 @@
 import { Lightbulb } from 'lucide-react';
 import { useMemo } from 'react';
 import { actionStatement } from '../../model/actions/index.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { useCheckedOfferedActions } from '../actions/check-offered-actions.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
-import { withZoneNames } from '../base/zone-name.ts';
+import { asLine } from '../base/server-name.ts';
 import { captionsValidUntil } from '../narration/caption-validity.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { offerOneClickAction } from '../offers/offer.ts';
@@ -17,6 +15,7 @@ import { applyActionKeepingScript } from '../state/apply-click.ts';
 import { removeCommand } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
 import { Button } from '../widgets/controls.tsx';
@@ -70,14 +69,9 @@ function Head() {
 const ROW_CLASS = 'flex min-h-[28px] items-center gap-2 border-t border-hairline';
 
 function CommandList() {
+  const names = useNames();
   const { controller, store } = usePage();
-  const {
-    commands,
-    marks,
-    original,
-    azs = [],
-  } = useUi((state) => ({
-    azs: state.scenario?.cluster.azs,
+  const { commands, marks, original } = useUi((state) => ({
     commands: state.commands,
     marks: state.marks,
     original: state.original,
@@ -87,7 +81,8 @@ function CommandList() {
     marks,
     commands,
     draft: null,
-    wordsOf: (command) => commandLabel(command, commands),
+    wordsOf: (command) => commandLabel(command, commands, names),
+    names,
     refusedWords: say.timeline.refused,
   });
   if (commands.every(isContinueRunCommand)) return <p className="text-ink-3">{say.script.none}</p>;
@@ -97,9 +92,7 @@ function CommandList() {
         // Hide the command that the page adds automatically when a run continues past its end.
         if (isContinueRunCommand(command)) return null;
         const flag = flags.find((each) => each.command === index);
-        const commandText = capitaliseWithServerNames(
-          withZoneNames(flag?.words ?? commandLabel(command, commands), { azs }),
-        );
+        const commandText = asLine(flag?.words ?? commandLabel(command, commands, names));
         return (
           <li key={`${index} ${command.at}`} className={ROW_CLASS}>
             <button
@@ -144,6 +137,7 @@ function CommandList() {
 
 /** A button for the action that the story suggests trying next. It is shown only while the action is possible. */
 function SuggestedActionButton({ text }: { text: string }) {
+  const names = useNames();
   const { controller } = usePage();
   const offers = useMemo(() => {
     const action = parseAction(text);
@@ -161,7 +155,7 @@ function SuggestedActionButton({ text }: { text: string }) {
     >
       <Lightbulb size={13} className="shrink-0 text-accent" aria-hidden="true" />
       <span className="text-ink-3">{say.timeline.tryNext}</span>
-      {withDisplayNames(tell(actionStatement(suggestedAction.action)))}
+      {tell(actionStatement(suggestedAction.action), names)}
     </Button>
   );
 }

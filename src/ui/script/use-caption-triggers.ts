@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { fail, type Result } from '../../base/result.ts';
 import { formatTimeToMs } from '../../model/time.ts';
+import { useNames } from '../state/use-names.ts';
 import {
   captionAnchorsAtPlayhead,
   type CaptionAnchor,
@@ -24,6 +25,7 @@ export interface CaptionTriggerOptions {
 
 /** Returns the time and the events to which a caption can be bound at the playhead. Events are looked up only while the run is paused. */
 export function useCaptionTriggerOptions(): CaptionTriggerOptions {
+  const names = useNames();
   const { engine, store } = usePage();
   const { at, isMoving, selection, commands } = useUi((state) => ({
     at: Math.floor(state.shownAt),
@@ -48,7 +50,7 @@ export function useCaptionTriggerOptions(): CaptionTriggerOptions {
     moment: { on: { at }, at, words: say.author.atMoment(formatTimeToMs(at)) },
     events: (anchors.ok ? anchors.value : []).map(({ event, ...binding }) => ({
       ...binding,
-      words: say.author.atEvent(eventLogText(event), formatTimeToMs(binding.at)),
+      words: say.author.atEvent(eventLogText(event, names), formatTimeToMs(binding.at)),
     })),
     whyNot: anchors.ok ? null : anchors.error,
   };

@@ -1,7 +1,7 @@
 import type { Frame, ProcessRow } from '../../model/frame.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import { formatDuration } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
+import { processName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
 
@@ -25,7 +25,7 @@ export function EtcdLines({ frame: { etcd } }: { frame: Frame }) {
   return (
     <>
       <span>
-        {say.lane.owner} {withDisplayNames(etcd.ownerProcess)}
+        {say.lane.owner} {processName(etcd.ownerProcess)}
       </span>
       <span>{say.lane.lease(formatDuration(etcd.ownerLeaseLeftUs))}</span>
     </>

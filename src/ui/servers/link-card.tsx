@@ -1,10 +1,9 @@
 import type { Frame } from '../../model/frame.ts';
 import type { ZoneId } from '../../model/ids.ts';
 import { refTo } from '../base/refs.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import { linkFaultText } from '../state/describe.ts';
 import { bytesPerS, formatCount, usd } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { Card } from './card.tsx';
 
 /** A card for the link between two zones, with the traffic of both directions and its monthly cost. */
@@ -13,7 +12,7 @@ export function LinkCard({ frame, zones: [a, b] }: { frame: Frame; zones: readon
   const sum = (field: 'bytesPerS' | 'messagesPerS' | 'usdPerMonth') =>
     rows.reduce((all, row) => all + row[field], 0);
   const problem = [...new Set(rows.map(linkFaultText))].filter((words) => words !== '').join(', ');
-  const [aName, bName] = [zoneNameIn(frame, a), zoneNameIn(frame, b)];
+  const [aName, bName] = [namesOf(frame).bareZone(a), namesOf(frame).bareZone(b)];
   const carries = say.map.linkCarries(bytesPerS(sum('bytesPerS')), formatCount(sum('messagesPerS')));
   return (
     <Card

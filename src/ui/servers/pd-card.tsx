@@ -1,7 +1,8 @@
 import type { Frame, ProcessRow, PdRow } from '../../model/frame.ts';
+import { formatShortTs } from '../../model/ts.ts';
 import { refTo } from '../base/refs.ts';
-import { seconds, shortTs } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { seconds } from '../strings/format.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { Card } from './card.tsx';
 import { EtcdLines } from './etcd-card.tsx';
 
@@ -19,10 +20,12 @@ export function PdCard({ frame, server: { id, health } }: { frame: Frame; server
       ) : (
         <>
           <span>
-            {say.lane.tso} <span className="num">{shortTs(row.tso)}</span>
+            {say.lane.tso} <span className="num">{formatShortTs(row.tso)}</span>
           </span>
           <span>
-            {operator === undefined ? say.lane.savedTo(seconds(row.savedMs * 1_000)) : tell(operator)}
+            {operator === undefined
+              ? say.lane.savedTo(seconds(row.savedMs * 1_000))
+              : tell(operator, namesOf(frame))}
           </span>
         </>
       )}

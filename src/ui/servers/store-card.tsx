@@ -1,8 +1,8 @@
 import type { ProcessRow, StoreRow } from '../../model/frame.ts';
 import { formatDuration } from '../../model/time.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import { refTo } from '../base/refs.ts';
-import { shortTs, formatClockOffset, sentenceCase } from '../strings/format.ts';
+import { formatClockOffset, sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
 
@@ -39,7 +39,7 @@ export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }
           say.map.noTs
         ) : (
           <>
-            ts <span className="num">{shortTs(row.clockTs)}</span>
+            ts <span className="num">{formatShortTs(row.clockTs)}</span>
           </>
         )}
       </span>

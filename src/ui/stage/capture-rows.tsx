@@ -6,8 +6,7 @@ import { changefeedDeliveryOf, changefeedLagUs } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { serverName } from '../base/server-name.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
+import { serverName, processName } from '../base/server-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { lateBacklogOf } from '../base/sink-trouble.ts';
 import { idleCaptureLabels } from './idle-capture.ts';
@@ -16,7 +15,7 @@ import { spanExtentOf } from './render-state.ts';
 import { usePage } from '../state/context.ts';
 import { isCourseLessonOpen } from '../state/lesson.ts';
 import { formatAge } from '../strings/format.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
 import { targetBarWords } from './target-bar-words.ts';
@@ -58,7 +57,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
   const tag = rect(left + nameW, lane.y + pad, 0, lane.h - 2 * pad);
-  const zone = zoneNameIn(frame, capture.az);
+  const zone = namesOf(frame).bareZone(capture.az);
   const isCutOff = zoneCutFault(frame.faults, capture.az) !== undefined;
   const canMend = health !== 'up' && frame.recovery === null;
   const repairAction = health === 'down' ? 'restart' : 'resume';
@@ -137,7 +136,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
           target={ref}
           frame={frame}
           words={words[repairAction]}
-          name={say.story.mend(words[repairAction], say.story.process(process))}
+          name={say.story.mend(words[repairAction], processName(process))}
           action={{ do: repairAction, process }}
           box={layout.isCompact ? { ...tag, x: lane.x } : tag}
         />

@@ -1,9 +1,8 @@
 import { haveSameRoot, type Cause } from '../../model/cause.ts';
 import { decodeRawKey, describeBoundary, encodeRawKey } from '../../model/key.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import { fitTextToWidth, labelFont, textWidth } from '../base/text-width.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
-import { shortTs } from '../strings/format.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import { regionsFrozenByMerge, regionsById, upstreamRegions } from '../base/lookup.ts';
@@ -319,7 +318,7 @@ function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
   );
   if (followed !== null && followed.write.at <= cursor) {
     const { write, stampedAt, ts } = followed;
-    const stamp = stampedAt <= cursor && ts !== TS_ZERO ? shortTs(ts) : '';
+    const stamp = stampedAt <= cursor && ts !== TS_ZERO ? formatShortTs(ts) : '';
     const text = words.write(write.op, isCompact ? '' : shortKey(write.key), stamp);
     return [...waits, pillAt(text, xOfWrite(write, axis), widthOf(text), 'write')];
   }

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { clamp } from '../base/geometry.ts';
-import { capitaliseWithServerNames } from '../base/server-name.ts';
+import { asLine } from '../base/server-name.ts';
 import { describeEntity } from '../state/describe.ts';
 import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
 
@@ -42,7 +42,7 @@ export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | nul
       className="pointer-events-none fixed z-20 w-max rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
       style={{ left: clamp(left, 6, window.innerWidth - CARD_W - 6), top: bottom + 6, maxWidth: CARD_W }}
     >
-      <div className="text-xs font-semibold">{capitaliseWithServerNames(description.name)}</div>
+      <div className="text-xs font-semibold">{asLine(description.name)}</div>
       {description.lines.map((line) => (
         <div key={line} className="num text-2xs text-ink-2">
           {line}

@@ -1,6 +1,6 @@
 import { rect, type Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import { storeIdOf } from '../base/server-name.ts';
+import { storeIdOf, processName } from '../base/server-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { CaptureRows } from './capture-rows.tsx';
@@ -22,7 +22,7 @@ export function LostUpstreamRow({ box, ...props }: StageRowProps & { box: Rect }
         <b className="text-accent">{say.histories.lost}</b>
       </div>
       {servers.map(({ id, kind }, i) => {
-        const name = say.story.process(id);
+        const name = processName(id);
         return (
           <StageButton
             key={id}

@@ -6,7 +6,6 @@ import { runActionOrOpenForm } from '../actions/run-action-or-open-form.ts';
 import { allActionButtonVerbs, clientActionVerbs } from '../actions/action-button-verbs.ts';
 import { clickActionButton } from '../actions/click-action-button.ts';
 import { isZoneRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
 import type { ActionButtonVerb } from '../narration/verbs.ts';
@@ -17,7 +16,7 @@ import { applyClickedAction } from '../state/apply-click.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { showTool, showView } from '../state/tools.ts';
-import { say } from '../strings/index.ts';
+import { say, namesOf } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 
 interface Props {
@@ -74,7 +73,7 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
             if (event.target instanceof Node && spot.contains(event.target)) event.preventDefault();
           }}
         >
-          {zone !== undefined && <small>{say.story.stage.inZone(zoneNameIn(frame, zone))}</small>}
+          {zone !== undefined && <small>{say.story.stage.inZone(namesOf(frame).bareZone(zone))}</small>}
           {verbs.map((verb) => (
             <button
               key={verb.id}

@@ -3,6 +3,7 @@ import { captureProcess } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Rect } from '../base/geometry.ts';
 import { rect } from '../base/geometry.ts';
+import { processName } from '../base/server-name.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { layoutLabels, zoneLabelOf } from './layout-labels.ts';
@@ -88,7 +89,7 @@ export function StagePlaceholder({
           {subject !== null && <div className="outline-shape" style={rectStyle(subject)} />}
           {lanes.map((lane, i) => (
             <Fragment key={lane.y}>
-              {label(lane, sentenceCase(say.story.process(captureProcess(i))))}
+              {label(lane, sentenceCase(processName(captureProcess(i))))}
               <div className="stage-lane" style={rectStyle(lane)} />
             </Fragment>
           ))}

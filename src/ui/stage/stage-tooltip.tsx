@@ -3,10 +3,9 @@ import type { RefObject } from 'react';
 import { useEffect, useState } from 'react';
 import type { RegionId } from '../../model/ids.ts';
 import type { RaftMessageContent, RaftMessageRow } from '../../model/journal.ts';
-import { logicalOf, TS_ZERO } from '../../model/ts.ts';
 import { clamp, type Point } from '../base/geometry.ts';
+import { processName } from '../base/server-name.ts';
 import { usePage } from '../state/context.ts';
-import { formatPhysicalTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
 import { columnResolvedTs } from './column-resolved-ts.ts';
@@ -30,7 +29,7 @@ export function tooltipProps(...lines: readonly string[]) {
 }
 
 export function messageTitle({ region, label, from, to }: RaftMessageRow): string {
-  return `Region ${region}: ${say.arrow.name(label, say.story.process(from), say.story.process(to))}`;
+  return `Region ${region}: ${say.arrow.name(label, processName(from), processName(to))}`;
 }
 
 interface Props extends Pick<StageRowProps, 'frame' | 'axis' | 'layout' | 'state'> {
@@ -75,8 +74,7 @@ export function StageTooltip({ scene, painter, frame, axis, layout, state }: Pro
     if (topic.is === 'text') return topic.lines;
     if (topic.is === 'message')
       return [...(content === null ? [] : [say.arrow.fields(content)]), messageTitle(topic.message)];
-    const ts = columnResolvedTs(frame, [topic.region]);
-    const value = ts === TS_ZERO ? '–' : say.story.clocks.reading(formatPhysicalTs(ts), logicalOf(ts));
+    const value = say.names.fullTs(columnResolvedTs(frame, [topic.region]));
     return [say.story.stage.resolvedTsOf(topic.region), value, say.story.stage.resolvedTsExplained];
   };
   const [heading, ...lines] = linesOf();

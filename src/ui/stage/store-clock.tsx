@@ -1,11 +1,11 @@
 import type { StoreRow } from '../../model/frame.ts';
-import { logicalOf, physicalMs, TS_ZERO, type Ts } from '../../model/ts.ts';
+import { logicalOf, physicalMs, TS_ZERO, type Ts, composeTs, formatShortTs } from '../../model/ts.ts';
 import type { Rect } from '../base/geometry.ts';
 import { regionsById } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { firstTextThatFits, labelFont, textWidth } from '../base/text-width.ts';
 import { lessonIfOpen } from '../state/lesson.ts';
-import { briefDuration, formatPhysicalTs } from '../strings/format.ts';
+import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { InlineRepairButton } from './inline-repair-button.tsx';
 import { rectStyle } from './stage-button.tsx';
@@ -47,18 +47,15 @@ export function StoreClock({ kindBox, ...props }: ClockProps & { kindBox: Rect |
   );
 }
 
-/** Formats a clock's value as fully as `width` allows. It is measured with `usualLogical`, so that the format stays while the clock counts. */
+/**
+ * Formats a clock's value in the full form if it fits in `width`, and otherwise in the short form. It is measured with `usualLogical`, so
+ * that the form stays while the clock counts.
+ */
 function readingOf(ts: Ts, usualLogical: number, width: number, layout: StageRowProps['layout']): string {
-  const physical = formatPhysicalTs(ts);
-  const formats = [
-    (logical: number) => say.story.clocks.reading(physical, logical),
-    (logical: number) => `${physical} · ${logical}`,
-    () => physical,
-  ];
   const font = labelFont(layout.isCrowded || layout.isCompact ? 12 : 14, layout.unit, 500);
-  const logical = logicalOf(ts);
-  const format = formats.find((each) => textWidth(each(Math.max(logical, usualLogical)), font) <= width);
-  return format?.(logical) ?? String(physicalMs(ts));
+  const widest = composeTs(physicalMs(ts), Math.max(logicalOf(ts), usualLogical));
+  const format = [say.names.fullTs, formatShortTs].find((each) => textWidth(each(widest), font) <= width);
+  return format?.(ts) ?? '';
 }
 
 /** Labels a hybrid logical clock, with the jump that led to its present value, or the fact that a new leader has passed its Region's max ts. */

@@ -5,7 +5,6 @@ import { isCheckpointProvenWrong } from '../../model/proven-wrong.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawKvExtraLagUs } from '../../scenario/document/rawkv-lag.ts';
-import { describeCause } from '../base/cause-text.ts';
 import {
   changefeedDeliveryOf,
   awaitsFirstCheckpoint,
@@ -15,7 +14,7 @@ import {
 } from '../base/lookup.ts';
 import { lateBacklogOf, waitsForTargetFault } from '../base/sink-trouble.ts';
 import { asZoneOutage } from '../base/zone-outage.ts';
-import { say } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import type { StageRowProps } from './stage-button.tsx';
 
 /** Returns the target bar's text: the lag, or what a disaster has lost, an explanation of that value, and more if there is room. */
@@ -79,5 +78,5 @@ function causeWords({ says }: Cause, frame: Frame, state?: Pick<ScenarioDoc, 'co
   const leaderlessCount = frame.regions.filter(({ leader }) => leader === 0).length;
   return says[0] === 'cause.no-leader' && leaderlessCount > 1
     ? say.story.stage.noLeaders(leaderlessCount)
-    : describeCause(asZoneOutage(says, frame.at, frame, state?.commands ?? []), frame);
+    : tell(asZoneOutage(says, frame.at, frame, state?.commands ?? []), namesOf(frame));
 }

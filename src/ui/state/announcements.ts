@@ -1,7 +1,7 @@
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import { resultLabel } from './outcome-labels.ts';
-import { say, tell, translateCheck } from '../strings/index.ts';
+import { say, tell, translateCheck, namesOf } from '../strings/index.ts';
 
 /** One sentence to announce to a screen reader. */
 export interface Announcement {
@@ -68,7 +68,10 @@ function actions(before: AnnouncerInput, after: AnnouncerInput): Announcement[] 
     .filter(
       (mark) => mark.at <= after.frame.at && (mark.at > before.frame.at || !knownMarks.has(nameOf(mark))),
     )
-    .map(({ kind, says }) => ({ weight: kind === 'refused' ? 'urgent' : 'major', words: `${tell(says)}.` }));
+    .map(({ kind, says }) => ({
+      weight: kind === 'refused' ? 'urgent' : 'major',
+      words: `${tell(says, namesOf(after.frame))}.`,
+    }));
 }
 
 /** Returns a key that identifies a timeline mark. The time alone is not enough: an action taken while paused adds a mark at the same moment. */

@@ -2,12 +2,12 @@ import type { Frame, LinkRow, PeerRow } from '../../model/frame.ts';
 import { parseRegionId, parseStoreId } from '../../model/ids.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
-import { describeCause } from '../base/cause-text.ts';
-import { bytes, bytesPerS, formatCount, shortTs, usd } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { formatShortTs } from '../../model/ts.ts';
+import { bytes, bytesPerS, formatCount, usd } from '../strings/format.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import { materializedViewOfRef } from '../base/refs.ts';
-import { zoneName, zoneNameIn } from '../base/zone-name.ts';
+import { zoneName } from '../base/zone-name.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
 import type { Ts } from '../../model/ts.ts';
 
@@ -81,7 +81,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
         lines: [
           `[${region.startWords}, ${region.endWords}) · epoch ${region.confVer}·${region.version}`,
           say.tide.keysLine(formatCount(region.keys), region.writeQps.toFixed(region.writeQps < 10 ? 1 : 0)),
-          ...(region.cause === undefined ? [] : [describeCause(region.cause.says, frame)]),
+          ...(region.cause === undefined ? [] : [tell(region.cause.says, namesOf(frame))]),
         ],
       };
     }
@@ -91,7 +91,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
       return {
         name: say.aria.store(store.id, say.health[store.health], store.leaders, store.peers),
         lines: [
-          `${store.process} · ${zoneNameIn(frame, store.az)}`,
+          `${store.process} · ${namesOf(frame).bareZone(store.az)}`,
           ...(store.fsyncUs === null ? [] : [say.map.fsync(formatDuration(store.fsyncUs))]),
           say.cards.queues(store.raftLogQueue, store.applyQueue, store.cdcQueue),
         ],
@@ -134,8 +134,11 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
     }
     case 'txn': {
       const openTxn = frame.transactions?.open.find((txn) => txnHasId(txn, id));
-      const name = openTxn?.name ?? (/^\d+$/.test(id) ? shortTs(Number(id) as Ts) : id);
-      return { name: say.txn.spoken(name), lines: openTxn === undefined ? [] : [tell(openTxn.says)] };
+      const name = openTxn?.name ?? (/^\d+$/.test(id) ? formatShortTs(Number(id) as Ts) : id);
+      return {
+        name: say.txn.spoken(name),
+        lines: openTxn === undefined ? [] : [tell(openTxn.says, namesOf(frame))],
+      };
     }
     case 'table':
       return { name: id, lines: [] };
@@ -155,20 +158,22 @@ function describeProcess(frame: Frame, id: string): EntityDescription | null {
         capture.owner,
         capture.spans.length,
       ),
-      lines: [zoneNameIn(frame, capture.az)],
+      lines: [namesOf(frame).bareZone(capture.az)],
     };
   }
   if (process === undefined) return null;
-  const work = frame.workloads.filter((row) => row.process === id).map((row) => tell(row.says));
+  const work = frame.workloads
+    .filter((row) => row.process === id)
+    .map((row) => tell(row.says, namesOf(frame)));
   return {
     name: say.aria.process(process.id, say.health[process.health]),
-    lines: [zoneNameIn(frame, process.az), ...work],
+    lines: [namesOf(frame).bareZone(process.az), ...work],
   };
 }
 
 function describeLink(frame: Frame, id: string): EntityDescription {
   const [from = '', to = ''] = id.split('/');
-  const nameOf = (zone: string) => zoneNameIn(frame, zone);
+  const nameOf = (zone: string) => namesOf(frame).bareZone(zone);
   const rows = frame.links.filter(
     (row) => (row.from === from && row.to === to) || (row.from === to && row.to === from),
   );

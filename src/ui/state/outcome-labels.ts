@@ -1,5 +1,6 @@
 import { blocksUntilUserActs, currentWaitsOf } from '../../model/cause.ts';
 import type { WaiterWithCause } from '../../model/cause.ts';
+import type { Names } from '../../model/names.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { isDisasterDataLoss } from '../../model/verdict.ts';
@@ -31,10 +32,10 @@ export function waitForStatusBadge(outcome: Outcome): WaiterWithCause | undefine
 }
 
 /** Returns a caveat's title: its kind, and the action that caused it. */
-export function caveatTitle({ kind, cause, says }: Caveat): string {
+export function caveatTitle({ kind, cause, says }: Caveat, names: Names): string {
   if (kind === 'not-judged') return say.header.notJudged;
   const damage = isDisasterDataLoss(says) ? say.header.lostInDisaster : say.header.damage;
   return cause === null
     ? damage
-    : `${damage} · ${say.header.causedAt(formatTimeToMs(cause.at))} · ${tell(cause.says)}`;
+    : `${damage} · ${say.header.causedAt(formatTimeToMs(cause.at))} · ${tell(cause.says, names)}`;
 }

@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { applyVariantChanges, withRoomForCommands } from '../../scenario/document/variant.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { seconds } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { compareRuns } from './comparison.ts';
 import type { Page } from './page.ts';
 import type { VariantProgress } from './run-state.ts';
@@ -48,7 +48,8 @@ export function startComparison(
   const end = interactiveEndTime(scenario);
   if (to > end) return showProgress({ stage: 'failed', error: say.compare.afterEnd(until, seconds(end)) });
   const fittedScenario = withRoomForCommands(scenario, variant.value, to);
-  if (!fittedScenario.ok) return showProgress({ stage: 'failed', error: tell(fittedScenario.error) });
+  if (!fittedScenario.ok)
+    return showProgress({ stage: 'failed', error: tell(fittedScenario.error, namesOf(scenario)) });
   store.setState({ comparedUntil: to });
   showProgress({ stage: 'running', done: 0 });
   void compareRuns(
@@ -58,7 +59,9 @@ export function startComparison(
     (done) => showProgress({ stage: 'running', done }),
   ).then((sides) =>
     showProgress(
-      sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
+      sides.ok
+        ? { stage: 'done', sides: sides.value, to }
+        : { stage: 'failed', error: tell(sides.error, namesOf(scenario)) },
     ),
   );
 }

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { RAW_IDS } from '../../model/names.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { timelineFlagsOf } from './timeline-flags.ts';
@@ -17,6 +18,7 @@ describe('timelineFlagsOf', () => {
       { at: 9e6, do: 'restart', process: 'store-1' },
     ] satisfies ScenarioCommand[],
     draft: null,
+    names: RAW_IDS,
     wordsOf: (command: ScenarioCommand) => command.do,
     refusedWords: (reason: string) => `no: ${reason}`,
   };

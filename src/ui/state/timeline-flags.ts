@@ -1,3 +1,4 @@
+import type { Names } from '../../model/names.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
@@ -25,6 +26,7 @@ export interface DraggedCommand {
 }
 
 export interface TimelineFlagsInput {
+  readonly names: Names;
   readonly marks: readonly TimeAxisMark[];
   readonly commands: readonly ScenarioCommand[];
   readonly draft: DraggedCommand | null;
@@ -41,6 +43,7 @@ export function timelineFlagsOf({
   commands,
   draft,
   wordsOf,
+  names,
   refusedWords,
 }: TimelineFlagsInput): readonly TimelineFlag[] {
   const markByCommand = new Map<number, TimeAxisMark>();
@@ -51,7 +54,7 @@ export function timelineFlagsOf({
     const at = draft?.command === index ? draft.at : command.at;
     if (mark === undefined)
       return { at, kind: 'command', words: wordsOf(command), command: index, pending: true };
-    const text = tell(mark.says);
+    const text = tell(mark.says, names);
     const label = hasCustomLabel(command) ? wordsOf(command) : text;
     const words = mark.kind === 'refused' ? refusedWords(text) : label;
     return { at, kind: mark.kind, words, command: index, pending: false };
@@ -61,7 +64,7 @@ export function timelineFlagsOf({
     ...marks.filter(({ kind }) => kind === 'drained' || kind === 'outage'),
   ];
   for (const { at, kind, says, command } of standaloneMarks)
-    if (command === null) flags.push({ at, kind, words: tell(says), command, pending: false });
+    if (command === null) flags.push({ at, kind, words: tell(says, names), command, pending: false });
   return flags.filter(({ command }) => {
     const markCommand = commands[command ?? -1];
     return !isContinueRunCommand(markCommand) && !isTestWrite(markCommand, commands);

@@ -1,6 +1,6 @@
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
-import { tell } from '../strings/index.ts';
+import { tell, namesOf } from '../strings/index.ts';
 import type { Toast } from './run-state.ts';
 import type { UiStore } from './store.ts';
 
@@ -18,7 +18,10 @@ export function showToast(
 ): void {
   const id = nextToastId++;
   store.setState((state) => ({
-    toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text), leadsTo }],
+    toasts: [
+      ...state.toasts.slice(1 - TOASTS_MAX),
+      { id, tone, text: tell(text, namesOf(state.scenario)), leadsTo },
+    ],
   }));
   setTimeout(() => dismissToast(store, id), TOAST_MS[tone]);
 }

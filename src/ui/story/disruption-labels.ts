@@ -8,10 +8,10 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TimeInterval } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { asZoneOutage } from '../base/zone-outage.ts';
 import { mergeGaps } from '../chart/service-gaps.ts';
 import type { ChartId } from '../stage/layout.ts';
+import { tell, namesOf } from '../strings/index.ts';
 import { seriesSamples } from './design-curves.ts';
 
 /** Chooses the labels that name the causes of a plot's outages and spikes. `place-disruption-labels.ts` places them. */
@@ -87,9 +87,9 @@ export function disruptionCauseLabels(
       rootCausesOf(cause).map((statement) => ({
         cost,
         cause,
-        words: describeCause(
+        words: tell(
           asZoneOutage(statement, Math.max(cause.from, cost.from), names, commands),
-          names,
+          namesOf(names),
         ),
         from: Math.max(cause.from, cost.from),
       })),

@@ -2,6 +2,7 @@ import type { StreamRow } from '../../model/streaming/rows.ts';
 import { QUERY_POLICIES, COMMIT_SCOPES } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { actionStatement } from '../../model/actions/index.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { Select } from '../widgets/controls.tsx';
 import { usePerformAction } from './use-perform-action.ts';
@@ -17,6 +18,7 @@ export function StreamClusterHeader({
 }: {
   stream: StreamRow;
 }) {
+  const names = useNames();
   const performAction = usePerformAction();
   const choice = <T extends string | number>(
     label: string,
@@ -74,7 +76,7 @@ export function StreamClusterHeader({
       </span>
       {processes.map(({ id: process, health }) => {
         const action = { do: ACTION_FOR_HEALTH[health], process };
-        const actionLabel = tell(actionStatement(action));
+        const actionLabel = tell(actionStatement(action), names);
         return (
           <button
             key={process}
@@ -86,7 +88,7 @@ export function StreamClusterHeader({
             onClick={() => performAction(action)}
           >
             {health === 'up'
-              ? tell(actionStatement({ ...action, process: process.slice(id.length + 1) }))
+              ? tell(actionStatement(action), { ...names, process: () => process.slice(id.length + 1) })
               : actionLabel}
           </button>
         );

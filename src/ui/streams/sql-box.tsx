@@ -6,12 +6,14 @@ import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { reveal } from '../base/reveal.ts';
 import { useUi } from '../state/context.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { CodeInput, Button } from '../widgets/controls.tsx';
 import { usePerformAction } from './use-perform-action.ts';
 
 /** An input line that sends an SQL statement to every streaming cluster. Each cluster's newest answer is shown above the input. */
 export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
+  const names = useNames();
   const performAction = usePerformAction();
   const [line, setLine] = useState('');
   const [error, setError] = useState<SqlError | null>(null);
@@ -60,7 +62,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
       </form>
       {error !== null && (
         <p ref={reveal} role="alert" className="mt-1.5 text-bad">
-          {tell(error)}
+          {tell(error, names)}
         </p>
       )}
     </section>
@@ -69,6 +71,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
 
 /** Shows the answer to an SQL statement. Its rows are laid out side by side, since the space is wide and short. */
 function Answer({ at, ok, says, columns, rows }: SqlAnswer) {
+  const names = useNames();
   return (
     <>
       {rows.length > 0 && (
@@ -83,7 +86,7 @@ function Answer({ at, ok, says, columns, rows }: SqlAnswer) {
         </p>
       )}
       <p className={ok ? 'text-ink-2' : 'text-bad'}>
-        <span className="num">{formatTimeToMs(at)}</span> · {tell(says)}
+        <span className="num">{formatTimeToMs(at)}</span> · {tell(says, names)}
       </p>
     </>
   );

@@ -5,6 +5,7 @@ import { DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import { formatDuration } from '../../model/time.ts';
 import { causeChainOfLateView } from '../base/cause-text.ts';
 import { isSlowView, SLOW_VIEW_ROW_US } from '../narration/design-verbs/views.ts';
+import { useNames } from '../state/use-names.ts';
 import { say, tell } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { ACTION_FOR_HEALTH } from './cluster-header.tsx';
@@ -23,6 +24,7 @@ export function ViewDetails({
   /** True if the four main action buttons are shown. They already offer the most common actions, so those are left out here. */
   hasVerbs: boolean;
 }) {
+  const names = useNames();
   const performAction = usePerformAction();
   const { name, process, rowUs, cause, logBytes, logFor } = view;
   const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
@@ -49,7 +51,7 @@ export function ViewDetails({
       {cause !== undefined && (
         <p className="text-accent">
           {view.ready > 0 && say.streams.ready(view.ready)}
-          {tell(causeChainOfLateView(cause))}
+          {tell(causeChainOfLateView(cause), names)}
         </p>
       )}
       <div>
@@ -70,7 +72,7 @@ export function ViewDetails({
           </>
         )}
         {actionButton(say.streams.failUpload, { do: 'failUpload', process })}
-        {actionButton(tell(actionStatement(processAction)), processAction, true)}
+        {actionButton(tell(actionStatement(processAction), names), processAction, true)}
       </div>
     </section>
   );

@@ -1,5 +1,6 @@
 import type { ExplanationEventKind } from '../../model/fork.ts';
 import type { RegionId } from '../../model/ids.ts';
+import type { Names } from '../../model/names.ts';
 import type { RaceDiagramEvent, StartEventByRaceState, RaceStateId } from '../../model/race-diagram.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -17,6 +18,9 @@ export interface ForkFormatters {
   readonly hasRegions: boolean;
   /** Formats a key. If it is shown as letters only, the word "key" is put before it. */
   key(key: string): string;
+  /** Formats a key in a sentence that already has the word "key" before it. */
+  keyName(key: string): string;
+  readonly process: Names['process'];
   ts(ts: Ts): string;
   /** Formats one timestamp of a granted batch: the last if the violation names it, or else the first. */
   granted(last: Ts, count: number): string;

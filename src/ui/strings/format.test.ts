@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { composeTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { composeTs, TS_MAX, TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import {
   formatAge,
   bytes,
@@ -11,7 +11,6 @@ import {
   ms,
   formatClockOffset,
   sentenceCase,
-  shortTs,
   formatAxisTickMs,
 } from './format.ts';
 
@@ -54,10 +53,10 @@ describe('format', () => {
   });
 
   it('writes timestamps, offsets, sizes and fingerprints', () => {
-    expect([shortTs(TS_ZERO), shortTs(TS_MAX), shortTs(composeTs(12_480, 7))]).toEqual([
-      '–',
+    expect([formatShortTs(TS_ZERO), formatShortTs(TS_MAX), formatShortTs(composeTs(12_480, 7))]).toEqual([
+      '—',
       '∞',
-      '12,480 · 7',
+      '12,480#7',
     ]);
     expect([formatClockOffset(38_000), formatClockOffset(-500), formatClockOffset(0)]).toEqual([
       '+38.0 ms',

@@ -1,7 +1,5 @@
 import { textsDiffer } from '../../model/excerpt.ts';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
-import { physicalMs, formatTs, TS_ZERO, shortenTimestampsInText } from '../../model/ts.ts';
-import type { Ts } from '../../model/ts.ts';
 
 /** Formats a whole number as `48,212`. It ignores the locale, so that every page and exported image looks the same. */
 export function formatCount(value: number): string {
@@ -84,16 +82,6 @@ export function seconds(us: number): string {
   return `${trim(us / US_PER_S)} s`;
 }
 
-/** Formats a timestamp in the page's short form, with its physical and logical parts: `12,480 · 7`. The zero timestamp gives a dash. */
-export function shortTs(ts: Ts): string {
-  return ts === TS_ZERO ? '–' : shortenTimestampsInText(formatTs(ts));
-}
-
-/** Formats the physical part of a timestamp: `12,480 ms`. */
-export function formatPhysicalTs(ts: Ts): string {
-  return `${formatCount(physicalMs(ts))} ms`;
-}
-
 /** Formats a clock offset with its sign: `+38 ms`. */
 export function formatClockOffset(us: number): string {
   if (us > 0) return `+${formatDuration(us)}`;
@@ -129,11 +117,6 @@ export function firstSentence(text: string): string {
 /** Capitalizes the first letter, for example of an engine message that begins a line. */
 export function sentenceCase(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
-}
-
-/** Formats a timestamp with no-break spaces, so that it does not wrap inside a sentence. */
-export function noBreakTs(ts: Ts): string {
-  return shortTs(ts).replaceAll(/\s/g, '\u202f');
 }
 
 /** Formats a round-trip time: `60 ms`, `0.5 ms`. */

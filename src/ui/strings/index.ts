@@ -1,6 +1,5 @@
-import { withDisplayNames } from '../../model/log.ts';
+import { displayNames, type Names, type NamedRun } from '../../model/names.ts';
 import type { TraceEvent, TraceKind } from '../../model/trace.ts';
-import { shortenTimestampsInText } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { eventLogLinesEn } from '../../model/words/log/index.ts';
 import { formatLogLine } from '../../model/words/log/lines.ts';
@@ -65,32 +64,25 @@ export interface Translations {
 /** The current language's translations; null while the language is English. */
 let catalogues: Translations | null = null;
 
+/** Returns the formatter for a run's names in the page's language. Pass null only where no run is at hand and no zone can be named. */
+export function namesOf(run: NamedRun | null): Names {
+  return displayNames(run ?? { azs: [] }, say.names);
+}
+
 /**
  * Formats a message of the engine (an id with parameters), or a chain of them, in the page's language. A plain string is returned
  * unchanged.
  */
-export function tell(statements: string | Statement | readonly Statement[]): string {
+export function tell(statements: string | Statement | readonly Statement[], names: Names): string {
   if (typeof statements === 'string') return statements;
-  return shortenTimestampsInText(
-    isStatement(statements)
-      ? formatStatement(statements, vocabulary)
-      : formatCauseChain(statements, vocabulary),
-  );
+  return isStatement(statements)
+    ? formatStatement(statements, vocabulary, names)
+    : formatCauseChain(statements, vocabulary, names);
 }
 
 /** Formats a trace event as a line of the log, in the page's language. */
-export function eventLogText(event: TraceEvent): string {
-  return shortenTimestampsInText(formatLogLine(withTypedQuoted(event), lines, vocabulary));
-}
-
-/** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not rewrite it as a display name. */
-function withTypedQuoted(event: TraceEvent): TraceEvent {
-  const quotedFields = ['key', 'primary', 'value', 'expected'].flatMap((field) => {
-    const text: unknown = Reflect.get(event, field);
-    const isTyped = 'key' in event && typeof text === 'string';
-    return isTyped && withDisplayNames(text) !== text ? [[field, `“${text}”`]] : [];
-  });
-  return quotedFields.length === 0 ? event : { ...event, ...Object.fromEntries(quotedFields) };
+export function eventLogText(event: TraceEvent, names: Names): string {
+  return formatLogLine(event, lines, vocabulary, names);
 }
 
 /** Returns the formatters for the engine's messages in the page's language. */

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { actionStatement } from '../../model/actions/index.ts';
 import type { Action } from '../../model/command.ts';
-import { loadLanguage, tell, eventLogText } from './index.ts';
+import { loadLanguage, tell, eventLogText, namesOf } from './index.ts';
 
 const SET = { do: 'setReads', reader: 'far' } as const;
 const READ = { do: 'read', reader: 'far', key: 't1_r3' } as const;
@@ -36,15 +36,18 @@ test.each<[Action, string, string]>([
   [{ do: 'get', key: 'read' }, 'get key=read', 'get key=read'],
 ])('%j is told in words, also in the log', { timeout: 60_000 }, async (action, english, chinese) => {
   const says = actionStatement(action);
-  expect(tell(says)).toBe(english);
+  expect(tell(says, namesOf(null))).toBe(english);
   expect(
-    eventLogText({
-      kind: 'command.applied',
-      id: 'c',
-      action: action.do,
-      says,
-    }),
+    eventLogText(
+      {
+        kind: 'command.applied',
+        id: 'c',
+        action: action.do,
+        says,
+      },
+      namesOf(null),
+    ),
   ).toContain(english);
   await loadLanguage('zh');
-  expect(tell(says)).toBe(chinese);
+  expect(tell(says, namesOf(null))).toBe(chinese);
 });

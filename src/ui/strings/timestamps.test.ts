@@ -1,10 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
-import { composeTs } from '../../model/ts.ts';
+import { composeTs, formatShortTs } from '../../model/ts.ts';
 import { english } from '../../model/words/index.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
-import { shortTs } from './format.ts';
-import { loadLanguage, tell, eventLogText } from './index.ts';
+import { loadLanguage, tell, eventLogText, namesOf } from './index.ts';
 
 const TS = composeTs(2_464, 7);
 
@@ -23,10 +22,10 @@ test.each(['en', 'zh'] as const)(
       ['answer.txn-begun', TS],
     ];
     const texts = [
-      ...answers.map((each) => tell(each)),
-      eventLogText({ kind: 'ts.flushed', store: 1, ts: TS }),
+      ...answers.map((each) => tell(each, namesOf(null))),
+      eventLogText({ kind: 'ts.flushed', store: 1, ts: TS }, namesOf(null)),
     ];
-    expect(texts.filter((text) => !text.includes(shortTs(TS)))).toEqual([]);
+    expect(texts.filter((text) => !text.includes(formatShortTs(TS)))).toEqual([]);
   },
 );
 
@@ -34,5 +33,5 @@ test('the wording that scripts get stays as it is', () => {
   expect(formatStatement(['answer.written', TS], english)).toBe('ok, version 645922823');
   expect(formatStatement(['answer.txn-begun', TS], english)).toBe('begun at 2,464 ms, logical 7');
   expect(formatStatement(['inspect.label', 'nothingToDo'], english)).toBe('nothing to do');
-  expect(tell(['inspect.label', 'nothingToDo'])).toBe('idle PD schedulers');
+  expect(tell(['inspect.label', 'nothingToDo'], namesOf(null))).toBe('idle PD schedulers');
 });

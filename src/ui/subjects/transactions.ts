@@ -2,12 +2,12 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
+import { formatShortTs } from '../../model/ts.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
 import type { TxnTimeline } from '../../model/txn-timeline.ts';
 import type { LockRow, LockWaitRow, OpenTxn } from '../../model/txn.ts';
 import { regionsById } from '../base/lookup.ts';
 import { pdNowMs, tsMs } from '../base/timestamps.ts';
-import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /** The number of colours that distinguish transactions. The first is the accent colour. */
@@ -137,7 +137,7 @@ function closingWaitOf(timeline: TxnTimeline | undefined, locks: readonly LockRo
 /** Returns a transaction's title: its name, or else what it does, or its start ts. */
 export function titleOfTxn({ name, startTs, says }: Pick<TxnTimeline, 'name' | 'startTs' | 'says'>): string {
   if (name !== null) return name;
-  return says?.[0] === 'bank.move' ? say.txn.transfer(says[2], says[3]) : `ts ${shortTs(startTs)}`;
+  return says?.[0] === 'bank.move' ? say.txn.transfer(says[2], says[3]) : `ts ${formatShortTs(startTs)}`;
 }
 
 export function titleOfDrawnTxn({ name, startTs, open, timeline }: DrawnTxn): string {

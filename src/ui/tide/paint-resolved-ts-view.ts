@@ -2,10 +2,10 @@ import { haveSameRoot, innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
-import { logicalOf, TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO, formatShortTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { changefeedDeliveryOf, regionsById } from '../base/lookup.ts';
-import { briefDuration, formatPhysicalTs, shortTs } from '../strings/format.ts';
+import { briefDuration } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { isNonSentinelTs, pdNowMs, tsMs } from '../base/timestamps.ts';
@@ -357,11 +357,11 @@ function nameTimestamps(
   const words = say.story.stage;
   const bottom = box.y + box.h;
   const stampOf = (mark: Mark) =>
-    context.picture?.conceals?.includes('timestamps') === true ? '' : shortTs(mark?.ts ?? TS_ZERO);
+    context.picture?.conceals?.includes('timestamps') === true ? '' : formatShortTs(mark?.ts ?? TS_ZERO);
   const levelOf = (mark: Mark, y: number, meaning: string) => ({
     at: mark?.y ?? null,
     y: mark?.y ?? y,
-    note: layout.isCompact ? stampOf(mark).replace(' · ', '·') : meaning,
+    note: layout.isCompact ? stampOf(mark) : meaning,
   });
   const isComplete = isCompleteToCheckpoint(frame.outcome, changefeedDeliveryOf(frame, changefeed));
   const resolvedLevel = levelOf(
@@ -379,7 +379,7 @@ function nameTimestamps(
     context.labels.push({
       kind: 'timestamp',
       id,
-      texts: [`${formatPhysicalTs(ts)} · ${logicalOf(ts)}`, formatPhysicalTs(ts)],
+      texts: [say.names.fullTs(ts), formatShortTs(ts)],
       style: { colour: colours.ink, size: 12.5, weight: 500 },
       at: [{ x: bounds.x + 6, y: y + Math.max(9, 12 * unit) }],
       bounds,

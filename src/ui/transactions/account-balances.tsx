@@ -51,7 +51,7 @@ export function AccountBalances({
               </b>
               <i style={{ height: `${(Math.max(0, balance) / maxBalance) * 48}%` }} />
               <small aria-hidden="true">
-                {w >= 150 ? say.txn.account(accountNumber(key)) : accountNumber(key)}
+                {w >= 150 ? say.names.account(accountNumber(key)) : accountNumber(key)}
               </small>
             </li>
           );

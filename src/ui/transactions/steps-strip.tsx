@@ -4,11 +4,11 @@ import { firstTrueKey } from '../base/first-true.ts';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
 import { sqlTargetsShownForTxn } from '../state/txn-strip.ts';
-import { briefDuration, shortTs } from '../strings/format.ts';
-import { say, tell } from '../strings/index.ts';
+import { briefDuration } from '../strings/format.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { segmentsAfterCommit, txnStepsClientWaitsFor } from './segments.ts';
 import type { TxnSegment } from './segments.ts';
-import { TS_ZERO } from '../../model/ts.ts';
+import { TS_ZERO, formatShortTs } from '../../model/ts.ts';
 
 /** Shows a transaction's mode, commit protocol, start ts and commit ts. */
 export function TxnSummary({ timeline: { mode, end, startTs, commitTs } }: { timeline: TxnTimeline }) {
@@ -21,9 +21,9 @@ export function TxnSummary({ timeline: { mode, end, startTs, commitTs } }: { tim
       </small>
       <dl>
         <dt>{words.strip.startTs}</dt>
-        <dd className="num">{shortTs(startTs)}</dd>
+        <dd className="num">{formatShortTs(startTs)}</dd>
         <dt>{words.strip.commitTs}</dt>
-        <dd className="num">{shortTs(commitTs ?? TS_ZERO)}</dd>
+        <dd className="num">{formatShortTs(commitTs ?? TS_ZERO)}</dd>
       </dl>
     </>
   );
@@ -74,7 +74,7 @@ export function TxnStepsStrip({
             <Segments segments={after} now={cursor} />
           </>
         )}
-        {end?.is === 'aborted' && end.error !== null && <small>{tell(end.error)}</small>}
+        {end?.is === 'aborted' && end.error !== null && <small>{tell(end.error, namesOf(frame))}</small>}
       </div>
     </div>
   );

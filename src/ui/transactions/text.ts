@@ -13,7 +13,7 @@ const FEW_ROWS = 8;
 
 export function rowName(key: string): string {
   return isRowKey(key) && tableOfKey(key) === ACCOUNTS_TABLE.id
-    ? say.txn.account(accountNumber(key))
+    ? say.names.account(accountNumber(key))
     : shortKey(key);
 }
 

@@ -9,7 +9,7 @@ import { refTo } from '../base/refs.ts';
 import type { TxnRenderState } from '../stage/render-state.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
-import { say, tell } from '../strings/index.ts';
+import { say, tell, namesOf } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';
 import { firstFittingText, txnLabelWidth } from './text.ts';
 
@@ -147,7 +147,7 @@ function endWords({ end }: TxnTimeline): string[] {
   const outcomeSign = { committed: '✓', aborted: '✕', unknown: '?', abandoned: '…' }[end.is];
   const error =
     end.is === 'aborted' && end.error !== null && end.error[0] !== 'failure.rolled-back'
-      ? [tell(end.error)]
+      ? [tell(end.error, namesOf(null))]
       : [];
   return [...[...error, say.txn.strip.ends[end.is]].map((words) => `${outcomeSign} ${words}`), outcomeSign];
 }

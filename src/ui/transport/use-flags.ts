@@ -1,14 +1,11 @@
 import { useMemo } from 'react';
-import { withDisplayNames } from '../../model/log.ts';
 import type { TimeAxisMark } from '../../model/series.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { replaceNodeIds } from '../base/cause-text.ts';
-import { withZoneNames } from '../base/zone-name.ts';
 import { commandLabel } from '../narration/command-labels.ts';
-import { useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
 import type { DraggedCommand, TimelineFlag } from '../state/timeline-flags.ts';
+import { useNames } from '../state/use-names.ts';
 import { say } from '../strings/index.ts';
 
 /**
@@ -19,8 +16,8 @@ export function useTimelineFlags(
   marks: readonly TimeAxisMark[],
   commands: readonly ScenarioCommand[],
   draft: DraggedCommand | null,
-): TimelineFlag[] {
-  const zones = useUi((state) => state.scenario?.cluster.azs);
+): readonly TimelineFlag[] {
+  const names = useNames();
   return useMemo(
     () =>
       timelineFlagsOf({
@@ -28,9 +25,10 @@ export function useTimelineFlags(
         marks: commands.some(isContinueRunCommand) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
         commands,
         draft,
-        wordsOf: (command) => withZoneNames(commandLabel(command, commands), { azs: zones ?? [] }),
+        wordsOf: (command) => commandLabel(command, commands, names),
+        names,
         refusedWords: say.timeline.refused,
-      }).map((flag) => ({ ...flag, words: withDisplayNames(replaceNodeIds(flag.words)) })),
-    [marks, commands, draft, zones],
+      }),
+    [marks, commands, draft, names],
   );
 }

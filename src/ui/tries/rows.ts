@@ -1,9 +1,8 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
-import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { Runbook, TriesReport, TryResult } from '../../model/tries.ts';
 import type { Statement } from '../../model/words/index.ts';
-import { cellsOfTry, describeCause, describeTries } from '../../model/words/tries.ts';
+import { cellsOfTry, describeCause, describeTries, triesWordsNaming } from '../../model/words/tries.ts';
 import { mainCommandsOf } from '../../scenario/actions/main-commands.ts';
 import { runbookOf } from '../../scenario/actions/runbook.ts';
 import { enablesPdBalancing, groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
@@ -12,11 +11,10 @@ import { incidentCommandsOf } from '../../scenario/document/incident.ts';
 import { haveSameCommands, type OpenTries } from '../../scenario/document/kept-tries.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import type { TriesRequest, Try } from '../../scenario/document/tries.ts';
-import { withZoneNames } from '../base/zone-name.ts';
 import { commandLabel } from '../narration/command-labels.ts';
 import { triesEn } from '../strings/en/tries.ts';
 import { sentenceCase } from '../strings/format.ts';
-import { lazyStrings, say, tell } from '../strings/index.ts';
+import { lazyStrings, say, tell, namesOf } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlayedTries } from './runner.ts';
 
@@ -64,8 +62,9 @@ export function shownTriesOf(
   played: PlayedTries,
   looksOf: (tries: TriesRequest['tries']) => readonly number[],
 ): ShownTries {
-  const words = triesStrings();
   const { scenario } = request;
+  const words = triesWordsNaming(triesStrings(), namesOf(scenario));
+  const told = (statement: Statement) => tellOnStage(statement, scenario);
   const isAbout = (tries: TriesRequest['tries'] | undefined) =>
     isDeepEqual(
       { ...played.request, tries, search: null, searched: null },
@@ -83,7 +82,7 @@ export function shownTriesOf(
     .toSorted((a, b) => a.index - b.index)
     .map(({ commands }) => ({ name: '', commands }));
   const listed = [...all, ...found];
-  const names = namesOf(listed, request);
+  const names = namesOfTries(listed, request);
   const looks = looksOf(listed.map(({ commands }) => commands));
   const rows = [null, ...listed].map((kept, index) => {
     const place = results.findIndex((each) => haveSameCommands(each, kept ?? { commands: [] }));
@@ -100,21 +99,15 @@ export function shownTriesOf(
       colour: kept === null ? 'ink3' : (COLOURS[look % COLOURS.length] ?? 's1'),
       dashes: look < COLOURS.length ? [] : DASHES,
       isBest: isComplete && listed.length > 0 && place < (report?.best ?? 0),
-      cells:
-        result === null || report === null
-          ? []
-          : cellsOfTry(result, report, words, tell).map((cell) => asOnStage(cell, scenario)),
+      cells: result === null || report === null ? [] : cellsOfTry(result, report, words, told),
     } as const;
   });
-  // A remedy's name is the user's own text, so ids are replaced by display names only in the texts on side effects and causes.
-  const costs = (parts: readonly string[]) => asOnStage(words.costs(parts), scenario);
-  const told = (statement: Statement) => tellOnStage(statement, scenario);
   const nameAt = (index: number) => rows.find(({ result }) => result?.index === index)?.name ?? '';
   return {
     report,
     rows: rows.toSorted((a, b) => a.place - b.place),
     cause: report ? describeCause(report, words, told) : '',
-    verdict: isComplete && report ? describeTries(report, nameAt, { ...words, costs }, told) : null,
+    verdict: isComplete && report ? describeTries(report, nameAt, words, told) : null,
   };
 }
 
@@ -122,7 +115,7 @@ export function shownTriesOf(
  * Names each mitigation. Where two would have the same name, each of their commands is named with its time. A name that the user has
  * repeated, or taken from the row for doing nothing, gets a number.
  */
-function namesOf(all: readonly Try[], { scenario }: TriesRequest): string[] {
+function namesOfTries(all: readonly Try[], { scenario }: TriesRequest): string[] {
   const names = all.map((each) => each.name || nameOf(each, scenario));
   return all.map(({ name, commands }, i) => {
     const brief = names[i] ?? '';
@@ -161,15 +154,10 @@ export function labelOf(
   all: readonly ScenarioCommand[],
   scenario: ScenarioDoc,
 ): string {
-  return asOnStage(commandLabel(command, all), scenario);
+  return commandLabel(command, all, namesOf(scenario));
 }
 
 export function tellOnStage(statement: Statement, scenario: ScenarioDoc): string {
-  const text = asOnStage(tell(statement), scenario);
+  const text = tell(statement, namesOf(scenario));
   return statement[0].startsWith('wait.') ? sentenceCase(text) : text;
-}
-
-/** Replaces the ids of servers, zones and Regions in a text with the names that the cluster diagram shows. */
-export function asOnStage(text: string, scenario: ScenarioDoc): string {
-  return withDisplayNames(withZoneNames(text, scenario.cluster));
 }

@@ -6,7 +6,6 @@ import { RULES } from '../../scenario/rules/index.ts';
 import type { Alternatives, WriteUpFormat, WriteUpLanguage } from '../../scenario/write-up/source.ts';
 import { writeUpOf } from '../../scenario/write-up/write-up.ts';
 import { saveFile } from '../base/file.ts';
-import { zoneNameIn } from '../base/zone-name.ts';
 import type { Page } from '../state/page.ts';
 import { shownOf } from '../state/shown.ts';
 import { eventLogText, lazyStrings, say, tell, translateRule, translateStory } from '../strings/index.ts';
@@ -65,16 +64,16 @@ function alternativesOf(page: Page, open: OpenTries): Alternatives | null {
   return { report, scenario: open.request.scenario, names: report.tries.map((_, i) => nameAt(i + 1)) };
 }
 
-function languageFor({ id, basedOn, title, cluster }: ScenarioDoc): WriteUpLanguage {
+function languageFor({ id, basedOn, title }: ScenarioDoc): WriteUpLanguage {
   return {
     tag: document.documentElement.lang,
     title: translateStory(basedOn ?? id, title),
     words: lazyStrings('writeUp', writeUpWordsEn),
     tries: triesStrings(),
     trackLabels: tracksStrings().labels,
+    nameWords: say.names,
     tell,
     tellEvent: eventLogText,
     describeRule: (rule) => RULES.flatMap((each) => (each.id === rule ? translateRule(each) : [])).join(),
-    nameOfZone: (zone) => zoneNameIn(cluster, zone),
   };
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
-import { withDisplayNames } from '../../model/log.ts';
+import { briefProcessName } from '../../model/names.ts';
 import { formatDuration, formatTimeToMs } from '../../model/time.ts';
 import { totalDurationOf } from '../../model/waterfall.ts';
 import type { LagRow, LagWaterfall, TimeInterval, WriteLatencyWaterfall } from '../../model/waterfall.ts';
@@ -59,7 +59,7 @@ function OfWrite({ write, frame }: { write: WriteLatencyWaterfall; frame: Frame 
           >
             <b data-failed={row.error !== null || undefined}>{waterfallRowName(row)}</b>
             {row.count > 1 && <b> ×{row.count}</b>}
-            {row.stores.length > 0 && ` · ${withDisplayNames(row.stores.join(', '))}`}
+            {row.stores.length > 0 && ` · ${row.stores.map(briefProcessName).join(', ')}`}
           </Row>
         ))}
       </ol>

@@ -1,12 +1,11 @@
-import type { Frame } from '../../model/frame.ts';
 import { WAIT_THRESHOLD_US } from '../../model/journal.ts';
+import type { NamedRun } from '../../model/names.ts';
 import { formatDuration } from '../../model/time.ts';
 import { totalDurationOf, WAIT_KINDS } from '../../model/waterfall.ts';
 import type { WriteLatencyWaterfall, WaterfallRow } from '../../model/waterfall.ts';
-import { describeCause, replaceAccountKeys } from '../base/cause-text.ts';
 import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { briefDuration } from '../strings/format.ts';
-import { tell, lazyStrings } from '../strings/index.ts';
+import { tell, lazyStrings, namesOf } from '../strings/index.ts';
 
 /**
  * A fault or other obstacle, or the error of a retried attempt, is named as the reason for a write's latency only if it took at least this
@@ -15,22 +14,20 @@ import { tell, lazyStrings } from '../strings/index.ts';
 const RELEVANT_SHARE = 1 / 4;
 const WHOLE_SHARE = 0.95;
 
-type Names = Pick<Frame, 'azs' | 'tables'>;
-
 export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
 
 export function writeSubject({ op, key }: WriteLatencyWaterfall): string {
-  return waterfallStrings().subject(op, key === '' ? null : replaceAccountKeys(`“${key}”`));
+  return waterfallStrings().subject(op, key === '' ? null : namesOf(null).key(key));
 }
 
-export function latencySentence(write: WriteLatencyWaterfall, names: Names): string {
+export function latencySentence(write: WriteLatencyWaterfall, run: NamedRun): string {
   const { at, to, ending, retries, attempts = 1 } = write;
   const words = waterfallStrings();
   return words.sentence(
     writeSubject(write),
     words.took[ending ?? 'waiting'](formatDuration(to - at)),
     retries + attempts - 1,
-    reasonOf(write, names),
+    reasonOf(write, run),
   );
 }
 
@@ -38,7 +35,7 @@ export function latencySentence(write: WriteLatencyWaterfall, names: Names): str
  * Returns the main reason for a write's latency: an obstacle, else the error that failed the write, else its costliest error, else its
  * longest wait. An obstacle or a retried error counts only from `RELEVANT_SHARE` of the latency on.
  */
-function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
+function reasonOf(write: WriteLatencyWaterfall, run: NamedRun): string | null {
   const { obstacle, error, rows } = write;
   const words = waterfallStrings();
   const latencyUs = write.to - write.at;
@@ -47,14 +44,14 @@ function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
   if (obstacle !== null && obstacle.us >= RELEVANT_SHARE * latencyUs)
     return words.hindered(
       failsAtOnce || obstacle.us >= WHOLE_SHARE * latencyUs ? null : briefDuration(obstacle.us),
-      describeCause(obstacle.says, names),
+      tell(obstacle.says, namesOf(run)),
     );
-  if (error !== null) return describeCause(error, names);
+  if (error !== null) return tell(error, namesOf(run));
   const longestFailure = longest(
     rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: totalDurationOf(row.bars) })),
   );
   if (longestFailure !== undefined && longestFailure.us >= RELEVANT_SHARE * latencyUs)
-    return words.lost(formatDuration(longestFailure.us), tell(longestFailure.error));
+    return words.lost(formatDuration(longestFailure.us), tell(longestFailure.error, namesOf(run)));
   const wait = longest(waitTotalsOf(write));
   return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);
 }
@@ -66,14 +63,14 @@ function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
 export function waterfallRowReason(
   { obstacles, error }: WaterfallRow,
   { at, to }: WriteLatencyWaterfall,
-  names: Names,
+  run: NamedRun,
 ): string {
   const notable = obstacles.filter(
     ({ us }, i) => (i === 0 && error !== null) || us > (1 - WHOLE_SHARE) * (to - at),
   );
   return notable
     .map(({ says, us }) =>
-      waterfallStrings().hindered(notable.length > 1 ? briefDuration(us) : null, describeCause(says, names)),
+      waterfallStrings().hindered(notable.length > 1 ? briefDuration(us) : null, tell(says, namesOf(run))),
     )
     .join('\n');
 }
@@ -81,7 +78,7 @@ export function waterfallRowReason(
 export function waterfallRowName({ phase, error, bars }: WaterfallRow): string {
   const words = waterfallStrings();
   if (error !== null)
-    return words.failedWith(phase === null ? words.attempt : words.phases[phase], tell(error));
+    return words.failedWith(phase === null ? words.attempt : words.phases[phase], tell(error, namesOf(null)));
   return phase === null ? words.steps[bars[0]?.is ?? 'request'] : words.phases[phase];
 }
 

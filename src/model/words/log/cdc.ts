@@ -1,22 +1,21 @@
 import type { CdcEvent } from '../../events/cdc.ts';
 import type { RegionId } from '../../ids.ts';
-import { formatTs } from '../../ts.ts';
 import { formatByteCount, formatKeyRange } from '../formats.ts';
 import type { LogLinesFor } from './lines.ts';
 
 export const cdcLogLines: LogLinesFor<CdcEvent['kind']> = {
-  'cdc.subscribed': (event) =>
-    `Region ${event.region}: ${event.capture} subscribes to ${formatKeyRange(event)} on store ${event.store}, from ${formatTs(event.checkpointTs)}`,
+  'cdc.subscribed': (event, n) =>
+    `Region ${event.region}: ${n.process(event.capture)} subscribes to ${formatKeyRange(event)} on store ${event.store}, from ${n.ts(event.checkpointTs)}`,
   'cdc.snapshot-taken': ({ region, store, requestId, index }) =>
     `Region ${region}: store ${store} takes a snapshot at entry ${index} for the incremental scan of request ${requestId}`,
   'cdc.initialized': ({ region, store, requestId, rows }) =>
     `Region ${region}: store ${store} has scanned ${rows === 1 ? 'one row' : `${rows} rows`} for request ${requestId}; it now streams changes`,
-  'cdc.sent': ({ region, store, op, key, ts, from }) =>
-    `Region ${region}: store ${store} sends the ${op} of ${key} at ${formatTs(ts)}${scanned(from)}`,
-  'cdc.sent-txn': ({ region, store, what, key, startTs, from }) =>
-    `Region ${region}: store ${store} sends the ${what} of ${key} by transaction ${formatTs(startTs)}${scanned(from)}`,
-  'cdc.resolved': ({ store, ts, regions }) =>
-    `Store ${store} publishes the resolved ts ${formatTs(ts)} for ${listed(regions)}`,
+  'cdc.sent': ({ region, store, op, key, ts, from }, n) =>
+    `Region ${region}: store ${store} sends the ${op} of ${key} at ${n.ts(ts)}${scanned(from)}`,
+  'cdc.sent-txn': ({ region, store, what, key, startTs, from }, n) =>
+    `Region ${region}: store ${store} sends the ${what} of ${key} by transaction ${n.ts(startTs)}${scanned(from)}`,
+  'cdc.resolved': ({ store, ts, regions }, n) =>
+    `Store ${store} publishes the resolved ts ${n.ts(ts)} for ${listed(regions)}`,
   'cdc.unsubscribed': ({ region, store, requestId }) =>
     `Region ${region}: request ${requestId} is no longer subscribed on store ${store}`,
   'cdc.sink-memory': ({ store, used, quota }) =>

@@ -1,6 +1,5 @@
 import type { RecoveryEvent } from '../../events/recovery.ts';
 import type { RecoveryPhase } from '../../recovery.ts';
-import { formatTs } from '../../ts.ts';
 import type { LogLinesFor } from './lines.ts';
 
 const countedNoun = (count: number, thing: string): string => `${count} ${thing}${count === 1 ? '' : 's'}`;
@@ -20,29 +19,29 @@ const PHASES: Readonly<Record<RecoveryPhase, (count: number) => string>> = {
 };
 
 export const recoveryLogLines: LogLinesFor<RecoveryEvent['kind']> = {
-  'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }) =>
-    `Changefeed ${changefeed}: downstream at ${formatTs(secondaryTs)} matches upstream at ${formatTs(primaryTs)}, and a syncpoint row records this`,
-  'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }) =>
-    `Changefeed ${changefeed}: the syncpoint at ${formatTs(primaryTs)} is already recorded; ${formatTs(ignoredTs)} is ignored`,
-  'redo.durable': ({ changefeed, checkpoint, resolved }) =>
-    `Changefeed ${changefeed}: its redo log is flushed up to ${formatTs(resolved)}; changes after ${formatTs(checkpoint)} are still needed`,
+  'syncpoint.written': ({ changefeed, primaryTs, secondaryTs }, n) =>
+    `Changefeed ${changefeed}: downstream at ${n.ts(secondaryTs)} matches upstream at ${n.ts(primaryTs)}, and a syncpoint row records this`,
+  'syncpoint.repeated': ({ changefeed, primaryTs, ignoredTs }, n) =>
+    `Changefeed ${changefeed}: the syncpoint at ${n.ts(primaryTs)} is already recorded; ${n.ts(ignoredTs)} is ignored`,
+  'redo.durable': ({ changefeed, checkpoint, resolved }, n) =>
+    `Changefeed ${changefeed}: its redo log is flushed up to ${n.ts(resolved)}; changes after ${n.ts(checkpoint)} are still needed`,
   'redo.meta-read': ({ checkpoint, resolved }) =>
     `The redo log says checkpoint-ts:${checkpoint}, resolved-ts:${resolved}`,
-  'recovery.began': ({ process, way, claimedTs }) =>
-    `${process} starts restoring the downstream cluster to the upstream state at ${formatTs(claimedTs)} (${way})`,
-  'recovery.phase': ({ process, phase, keys }) => `${process} ${PHASES[phase](keys)}`,
-  'recovery.refused': ({ process, reason }) => `${process} makes no changes: ${reason}`,
-  'recovery.failed': ({ process, reason }) => `${process} fails: ${reason}`,
-  'recovery.ended': ({ process, claimedTs }) =>
-    `${process} is done: the downstream cluster matches upstream at ${formatTs(claimedTs)}`,
+  'recovery.began': ({ process, way, claimedTs }, n) =>
+    `${n.process(process)} starts restoring the downstream cluster to the upstream state at ${n.ts(claimedTs)} (${way})`,
+  'recovery.phase': ({ process, phase, keys }, n) => `${n.process(process)} ${PHASES[phase](keys)}`,
+  'recovery.refused': ({ process, reason }, n) => `${n.process(process)} makes no changes: ${reason}`,
+  'recovery.failed': ({ process, reason }, n) => `${n.process(process)} fails: ${reason}`,
+  'recovery.ended': ({ process, claimedTs }, n) =>
+    `${n.process(process)} is done: the downstream cluster matches upstream at ${n.ts(claimedTs)}`,
   'recovery.reversed': ({ changefeed }) =>
     `Changefeed ${changefeed} will replicate changes from the downstream cluster to the upstream one`,
-  'recovery.served': ({ client }) =>
-    `${client} has committed a transaction in the downstream cluster: service is restored`,
-  'backup.began': ({ process, storage, backupTs }) =>
-    `${process} backs up raw keys to ${storage}, with the backup ts ${formatTs(backupTs)}`,
-  'backup.ended': ({ process, backupTs, files, keys, bytes }) =>
-    `${process} has finished the backup: [backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
-  'backup.restored': ({ process, backupTs, keys }) =>
-    `${process} has restored ${countedNoun(keys, 'key')} from the backup at ${formatTs(backupTs)}`,
+  'recovery.served': ({ client }, n) =>
+    `${n.process(client)} has committed a transaction in the downstream cluster: service is restored`,
+  'backup.began': ({ process, storage, backupTs }, n) =>
+    `${n.process(process)} backs up raw keys to ${storage}, with the backup ts ${n.ts(backupTs)}`,
+  'backup.ended': ({ process, backupTs, files, keys, bytes }, n) =>
+    `${n.process(process)} has finished the backup: [backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
+  'backup.restored': ({ process, backupTs, keys }, n) =>
+    `${n.process(process)} has restored ${countedNoun(keys, 'key')} from the backup at ${n.ts(backupTs)}`,
 };

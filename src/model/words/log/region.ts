@@ -5,8 +5,8 @@ import type { LogLinesFor } from './lines.ts';
 export const regionLogLines: LogLinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
     `Region ${event.region}: store ${event.store} ${CHANGES[event.reason]} ${formatKeyRange(event)}, epoch ${event.confVer}.${event.version}`,
-  'region.store-not-match': ({ store, region, from, meantFor }) =>
-    `Region ${region}: ${from} requests ${meantFor}, but finds store ${store} at its address`,
+  'region.store-not-match': ({ store, region, from, meantFor }, n) =>
+    `Region ${region}: ${n.process(from)} requests ${n.process(meantFor)}, but finds store ${store} at its address`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}: store ${store} destroys its peer: ${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>

@@ -6,14 +6,16 @@ import type { LogLinesFor } from './lines.ts';
 export const streamLogLines: LogLinesFor<StreamEvent['kind']> = {
   'stream.configured': ({ stream, scope, isolation, intervalUs, frequency }) =>
     `${stream}: scope ${scope}, isolation ${isolation ? 'on' : 'off'}, a barrier every ${formatDuration(intervalUs)}, checkpoint frequency ${frequency}`,
-  'stream.defined': ({ stream, view, process, sql }) => `${stream}: ${view} on ${process} is ${sql}`,
+  'stream.defined': ({ stream, view, process, sql }, n) =>
+    `${stream}: ${view} on ${n.process(process)} is ${sql}`,
   'stream.backfilled': ({ stream, view, done, total }) =>
     `${stream}: ${view} commits ${done} of ${total} rows of its snapshot`,
   'stream.merging': ({ stream, view, views, epoch }) =>
     `${stream}: the next barrier of ${views.join(', ')} waits until ${view} has epoch ${epoch}`,
   'stream.joined': ({ stream, view, epoch }) => `${stream}: ${view} joins its graph at epoch ${epoch}`,
   'stream.created': ({ stream, view }) => `${stream}: ${view} has caught up and can be read`,
-  'stream.moved': ({ stream, view, from, to }) => `${stream}: ${view} moves from ${from} to ${to}`,
+  'stream.moved': ({ stream, view, from, to }, n) =>
+    `${stream}: ${view} moves from ${n.process(from)} to ${n.process(to)}`,
   'stream.dropped': ({ stream, view }) => `${stream}: ${view} is dropped`,
   'stream.injected': ({ stream, views, epoch, checkpoint, held }) =>
     `${stream}: meta injects ${checkpoint ? 'checkpoint barrier' : 'barrier'} ${epoch} for ${views.join(', ')}${held.length > 0 ? `, and holds back ${held.join(', ')}` : ''}`,
@@ -36,8 +38,8 @@ export const streamLogLines: LogLinesFor<StreamEvent['kind']> = {
   'stream.published': ({ stream, version, logBytes }) =>
     `${stream}: version ${version} is durable and keeps ${logBytes} bytes of log`,
   'stream.visible': ({ stream, version }) => `${stream}: queries see version ${version}`,
-  'stream.restarting': ({ stream, views, cause, culprit }) =>
-    `${stream}: meta restarts ${views.join(', ')}: ${restartCauseText(cause, culprit)}`,
+  'stream.restarting': ({ stream, views, cause, culprit }, n) =>
+    `${stream}: meta restarts ${views.join(', ')}: ${restartCauseText(cause, n.process(culprit))}`,
   'stream.opening': ({ stream, view, epoch }) => `${stream}: meta opens ${view} at epoch ${epoch}`,
   'stream.opened': ({ stream, view, epochs }) =>
     `${stream}: ${view} has loaded its state of epoch ${[...new Set(epochs)].join(' and ')}`,

@@ -105,7 +105,7 @@ export type RaftViolations = {
 };
 
 export const raftViolations: TranslationsFor<RaftViolations> = {
-  'log-kept': (process, panic) => `${process} panics: “${panic}”`,
+  'log-kept': (process, panic) => (n) => `${n.process(process)} panics: “${panic}”`,
 
   'election-safety.two-leaders': (region, store, other, term) =>
     `Region ${region}: store ${store} and store ${other} are both leader in term ${term}`,

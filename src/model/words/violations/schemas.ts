@@ -1,6 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../../ids.ts';
 import type { Ts } from '../../ts.ts';
-import { formatTs } from '../../ts.ts';
 import type { TranslationsFor } from '../statement.ts';
 
 type Misplaced = [changefeed: ChangefeedId, key: string, ts: Ts, verb: string, table: string, jobTs: Ts];
@@ -33,20 +32,20 @@ export type SchemaViolations = {
 };
 
 export const schemaViolations: TranslationsFor<SchemaViolations> = {
-  'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) =>
-    `Changefeed ${changefeed} wrote ${key} at ${formatTs(ts)} before the earlier ${verb} on ${table} at ${formatTs(jobTs)} had arrived`,
-  'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) =>
-    `Changefeed ${changefeed} wrote ${key} at ${formatTs(ts)} only after the later ${verb} on ${table} at ${formatTs(jobTs)}`,
-  'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) =>
-    `Changefeed ${changefeed} sent ${verb} on ${table} at ${formatTs(jobTs)} to ${server} again, when rows up to ${formatTs(rowTs)} were already there`,
-  'ddl-once.piled-up': (changefeed, verb, table, jobTs, server, copies) =>
-    `Changefeed ${changefeed} has queued ${verb} on ${table} at ${formatTs(jobTs)} ${copies} times behind an index build in ${server}, which will execute each`,
-  'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) =>
-    `Changefeed ${changefeed} has checkpoint ${formatTs(checkpoint)}, but ${verb} on ${table} at ${formatTs(jobTs)} never reached its downstream`,
-  'tables-covered.checkpoint': (changefeed, ts, table, id) =>
-    `Changefeed ${changefeed} has checkpoint ${formatTs(ts)}, but no span has written ${table} (table ${id}) up to there`,
-  'tables-covered.unchosen': (changefeed, table, ts) =>
-    `Changefeed ${changefeed} sent a change to ${table} at ${formatTs(ts)}, although its filter excludes that table`,
-  'tables-covered.redo': (changefeed, ts, table, id) =>
-    `The redo log of ${changefeed} claims to reach ${formatTs(ts)}, but no span has pulled ${table} (table ${id}) up to there`,
+  'ddl-order.row-early': (changefeed, key, ts, verb, table, jobTs) => (n) =>
+    `Changefeed ${changefeed} wrote ${key} at ${n.ts(ts)} before the earlier ${verb} on ${table} at ${n.ts(jobTs)} had arrived`,
+  'ddl-order.row-late': (changefeed, key, ts, verb, table, jobTs) => (n) =>
+    `Changefeed ${changefeed} wrote ${key} at ${n.ts(ts)} only after the later ${verb} on ${table} at ${n.ts(jobTs)}`,
+  'ddl-once.again': (changefeed, verb, table, jobTs, server, rowTs) => (n) =>
+    `Changefeed ${changefeed} sent ${verb} on ${table} at ${n.ts(jobTs)} to ${n.process(server)} again, when rows up to ${n.ts(rowTs)} were already there`,
+  'ddl-once.piled-up': (changefeed, verb, table, jobTs, server, copies) => (n) =>
+    `Changefeed ${changefeed} has queued ${verb} on ${table} at ${n.ts(jobTs)} ${copies} times behind an index build in ${n.process(server)}, which will execute each`,
+  'ddl-complete.lost': (changefeed, checkpoint, verb, table, jobTs) => (n) =>
+    `Changefeed ${changefeed} has checkpoint ${n.ts(checkpoint)}, but ${verb} on ${table} at ${n.ts(jobTs)} never reached its downstream`,
+  'tables-covered.checkpoint': (changefeed, ts, table, id) => (n) =>
+    `Changefeed ${changefeed} has checkpoint ${n.ts(ts)}, but no span has written ${table} (table ${id}) up to there`,
+  'tables-covered.unchosen': (changefeed, table, ts) => (n) =>
+    `Changefeed ${changefeed} sent a change to ${table} at ${n.ts(ts)}, although its filter excludes that table`,
+  'tables-covered.redo': (changefeed, ts, table, id) => (n) =>
+    `The redo log of ${changefeed} claims to reach ${n.ts(ts)}, but no span has pulled ${table} (table ${id}) up to there`,
 };

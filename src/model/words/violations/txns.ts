@@ -1,7 +1,7 @@
 import type { ClusterName, ProcessId, RegionId, StoreId } from '../../ids.ts';
 import { formatDuration } from '../../time.ts';
 import type { Ts } from '../../ts.ts';
-import { formatTs, TS_ZERO } from '../../ts.ts';
+import { TS_ZERO } from '../../ts.ts';
 import { quoted } from '../formats.ts';
 import type { TranslationsFor } from '../statement.ts';
 
@@ -64,42 +64,42 @@ export type TxnViolations = {
 };
 
 export const txnViolations: TranslationsFor<TxnViolations> = {
-  'txn-atomicity.half': (cluster, startTs, committed, commitTs, rolledBack) =>
-    `Partially committed transaction ${cluster === 'recovery' ? 'downstream' : 'upstream'}: in transaction ${formatTs(startTs)}, ${committed} is committed at ${formatTs(commitTs)} but ${rolledBack} is rolled back`,
-  'txn-atomicity.two-commits': (startTs, key, ts, other, otherTs) =>
-    `Transaction ${formatTs(startTs)} committed ${key} at ${formatTs(ts)}, but ${other} at ${formatTs(otherTs)}`,
-  'txn-atomicity.carried-in-part': (ts, key, sourceTs, missing) =>
-    `The downstream commit at ${formatTs(ts)} contains ${key} of the upstream transaction that committed at ${formatTs(sourceTs)}, but not its ${missing}`,
-  'txn-atomicity.told-other-ts': (client, startTs, ackedTs, commitTs) =>
-    `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(ackedTs)}, but it is at ${formatTs(commitTs)}`,
-  'txn-atomicity.told-too-much': (client, startTs, ackedTs, rolledBack) =>
-    `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(ackedTs)}, but its ${rolledBack} is rolled back`,
-  'txn-atomicity.told-too-little': (client, startTs, commitTs) =>
-    `${client} was told that transaction ${formatTs(startTs)} has failed, but it is committed at ${formatTs(commitTs)}`,
-  'txn-atomicity.never-committed': (startTs, commitTs, missing) =>
-    `Transaction ${formatTs(startTs)} is committed at ${formatTs(commitTs)}, but its ${missing} never was`,
+  'txn-atomicity.half': (cluster, startTs, committed, commitTs, rolledBack) => (n) =>
+    `Partially committed transaction ${cluster === 'recovery' ? 'downstream' : 'upstream'}: in transaction ${n.ts(startTs)}, ${committed} is committed at ${n.ts(commitTs)} but ${rolledBack} is rolled back`,
+  'txn-atomicity.two-commits': (startTs, key, ts, other, otherTs) => (n) =>
+    `Transaction ${n.ts(startTs)} committed ${key} at ${n.ts(ts)}, but ${other} at ${n.ts(otherTs)}`,
+  'txn-atomicity.carried-in-part': (ts, key, sourceTs, missing) => (n) =>
+    `The downstream commit at ${n.ts(ts)} contains ${key} of the upstream transaction that committed at ${n.ts(sourceTs)}, but not its ${missing}`,
+  'txn-atomicity.told-other-ts': (client, startTs, ackedTs, commitTs) => (n) =>
+    `${n.process(client)} was told that transaction ${n.ts(startTs)} is committed at ${n.ts(ackedTs)}, but it is at ${n.ts(commitTs)}`,
+  'txn-atomicity.told-too-much': (client, startTs, ackedTs, rolledBack) => (n) =>
+    `${n.process(client)} was told that transaction ${n.ts(startTs)} is committed at ${n.ts(ackedTs)}, but its ${rolledBack} is rolled back`,
+  'txn-atomicity.told-too-little': (client, startTs, commitTs) => (n) =>
+    `${n.process(client)} was told that transaction ${n.ts(startTs)} has failed, but it is committed at ${n.ts(commitTs)}`,
+  'txn-atomicity.never-committed': (startTs, commitTs, missing) => (n) =>
+    `Transaction ${n.ts(startTs)} is committed at ${n.ts(commitTs)}, but its ${missing} never was`,
 
-  'snapshot-isolation.lost-update': (key, startTs, ts, otherStartTs, otherTs) =>
-    `Lost update: ${key} was committed by transaction ${formatTs(startTs)} at ${formatTs(ts)} and by transaction ${formatTs(otherStartTs)} at ${formatTs(otherTs)}, though each started before the other had committed`,
-  'snapshot-isolation.past-changed': (key, ts, reader, readTs) =>
-    `${key} got a version at ${formatTs(ts)} after ${reader} had read it as of ${formatTs(readTs)}: the read missed a committed version`,
-  'snapshot-isolation.wrong-version': (client, key, startTs, got, expected, ts) =>
-    `${client} read ${key} as of ${formatTs(startTs)} and got ${quoted(got, 'nothing')}; the latest version committed by then is ` +
-    `${quoted(expected, 'nothing')}${ts === TS_ZERO ? '' : ` at ${formatTs(ts)}`}`,
+  'snapshot-isolation.lost-update': (key, startTs, ts, otherStartTs, otherTs) => (n) =>
+    `Lost update: ${key} was committed by transaction ${n.ts(startTs)} at ${n.ts(ts)} and by transaction ${n.ts(otherStartTs)} at ${n.ts(otherTs)}, though each started before the other had committed`,
+  'snapshot-isolation.past-changed': (key, ts, reader, readTs) => (n) =>
+    `${key} got a version at ${n.ts(ts)} after ${n.process(reader)} had read it as of ${n.ts(readTs)}: the read missed a committed version`,
+  'snapshot-isolation.wrong-version': (client, key, startTs, got, expected, ts) => (n) =>
+    `${n.process(client)} read ${key} as of ${n.ts(startTs)} and got ${quoted(got, 'nothing')}; the latest version committed by then is ` +
+    `${quoted(expected, 'nothing')}${ts === TS_ZERO ? '' : ` at ${n.ts(ts)}`}`,
 
-  'safe-ts-sound.lacks': (region, store, safeTs, key, ts) =>
-    `Region ${region}: store ${store} had safe ts ${formatTs(safeTs)} without the commit of ${key} at ${formatTs(ts)}`,
+  'safe-ts-sound.lacks': (region, store, safeTs, key, ts) => (n) =>
+    `Region ${region}: store ${store} had safe ts ${n.ts(safeTs)} without the commit of ${key} at ${n.ts(ts)}`,
 
-  'gc-safe-point.read': (reader, key, readTs, safePoint) =>
-    `${reader} read ${key} as of ${formatTs(readTs)}, but versions up to ${formatTs(safePoint)} have been garbage collected`,
+  'gc-safe-point.read': (reader, key, readTs, safePoint) => (n) =>
+    `${n.process(reader)} read ${key} as of ${n.ts(readTs)}, but versions up to ${n.ts(safePoint)} have been garbage collected`,
 
-  'lock-exclusive.taken': (store, key, startTs, holderTs) =>
-    `store ${store} grants the lock on ${key} to transaction ${formatTs(startTs)}, though transaction ${formatTs(holderTs)} holds it`,
-  'deadlock-ends.lasts': (startTs, key, holderTs, transactions, us) =>
-    `transaction ${formatTs(startTs)} waits for the lock of transaction ${formatTs(holderTs)} on ${key}, in a cycle of ${transactions} that has lasted ${formatDuration(us)}`,
-  'old-value.wrong': (store, key, ts, sent, right, rightTs) =>
-    `store ${store} sends the change to ${key} at ${formatTs(ts)} with the old value ${quoted(sent, 'nothing')}; it was ${quoted(right, 'nothing')} since ${formatTs(rightTs)}`,
+  'lock-exclusive.taken': (store, key, startTs, holderTs) => (n) =>
+    `store ${store} grants the lock on ${key} to transaction ${n.ts(startTs)}, though transaction ${n.ts(holderTs)} holds it`,
+  'deadlock-ends.lasts': (startTs, key, holderTs, transactions, us) => (n) =>
+    `transaction ${n.ts(startTs)} waits for the lock of transaction ${n.ts(holderTs)} on ${key}, in a cycle of ${transactions} that has lasted ${formatDuration(us)}`,
+  'old-value.wrong': (store, key, ts, sent, right, rightTs) => (n) =>
+    `store ${store} sends the change to ${key} at ${n.ts(ts)} with the old value ${quoted(sent, 'nothing')}; it was ${quoted(right, 'nothing')} since ${n.ts(rightTs)}`,
 
-  'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) =>
-    `${client} as of ${formatTs(startTs)} read a total of ${sum} over ${accounts} accounts, but ${before} as of ${formatTs(beforeTs)} read ${beforeSum}`,
+  'bank-sum.other-sum': (client, startTs, accounts, sum, before, beforeTs, beforeSum) => (n) =>
+    `${n.process(client)} as of ${n.ts(startTs)} read a total of ${sum} over ${accounts} accounts, but ${n.process(before)} as of ${n.ts(beforeTs)} read ${beforeSum}`,
 };

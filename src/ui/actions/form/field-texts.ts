@@ -7,8 +7,7 @@ import type { DraftAction } from '../../../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../../../scenario/actions/parse-action.ts';
 import { isActionFieldInvalid } from '../../../scenario/actions/shapes.ts';
 import type { RefusalReason } from '../../../worker/protocol.ts';
-import { describeCause } from '../../base/cause-text.ts';
-import { tell } from '../../strings/index.ts';
+import { tell, namesOf } from '../../strings/index.ts';
 import {
   faultKindOfDraft,
   type FormField,
@@ -91,7 +90,7 @@ export function parseTypedAction(text: string): Result<Action> {
   if (!action.ok || action.value.do !== 'fault') return action;
   const kind = findFault(action.value.fault);
   const params = kind.ok ? kind.value.check(action.value.with) : kind;
-  return params.ok ? action : fail(tell(params.error));
+  return params.ok ? action : fail(tell(params.error, namesOf(null)));
 }
 
 /**
@@ -107,7 +106,7 @@ export function fieldErrorsForRefusal(refusal: RefusalReason, action: Action, fr
   );
   const field =
     mentionedFields.findLast(({ name }) => typeof values[name] === 'string') ?? mentionedFields.at(-1);
-  return { [field?.name ?? '']: describeCause(refusal, frame) };
+  return { [field?.name ?? '']: tell(refusal, namesOf(frame)) };
 }
 
 /** Gives a new fault an id that no other command has, so that the fault can be healed later. */

@@ -1,10 +1,8 @@
 import type { Frame, ProcessRow } from '../../../model/frame.ts';
 import { computeNodeNumberOf } from '../../../model/ids.ts';
 import { injectableErrorsOf } from '../../../model/target-errors.ts';
-import { describeCause } from '../../base/cause-text.ts';
-import { zoneNameIn } from '../../base/zone-name.ts';
 import { processDisplayName } from '../../offers/process-offers.ts';
-import { say } from '../../strings/index.ts';
+import { say, tell, namesOf } from '../../strings/index.ts';
 import { type FormField, type FormFieldValue, formStrings } from './fields.ts';
 
 export type DropdownOption = readonly [value: FormFieldValue, words: string];
@@ -32,7 +30,7 @@ export function dropdownOptionsForField(
   frame: Frame,
 ): readonly DropdownOption[] | null {
   const zones = (prefix: string) =>
-    frame.azs.map(({ id }): DropdownOption => [prefix + id, zoneNameIn(frame, id)]);
+    frame.azs.map(({ id }): DropdownOption => [prefix + id, namesOf(frame).bareZone(id)]);
   const processes = () =>
     frame.processes
       .filter((row) => APPLIES_TO[kind]?.(row) ?? true)
@@ -73,7 +71,7 @@ function existing(name: string, frame: Frame): readonly DropdownOption[] | null 
     case 'txn':
       return plain(frame.transactions?.open.flatMap((txn) => txn.name ?? []));
     case 'id':
-      return frame.faults.map(({ id, says }) => [id, describeCause(says, frame)]);
+      return frame.faults.map(({ id, says }) => [id, tell(says, namesOf(frame))]);
     case 'region':
       return [[0, choiceWords('all')], ...regionsOf(frame)];
     case 'message':

@@ -8,21 +8,21 @@ import {
   type TimedViolation,
 } from '../../../model/fork.ts';
 import { RAW_ACTIONS } from '../../../model/actions/raw.ts';
-import { withDisplayNames } from '../../../model/log.ts';
+import type { Names } from '../../../model/names.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { formatShortTs } from '../../../model/ts.ts';
 import { isNewEventKind } from '../../../model/words/log/index.ts';
 import { matchViolation } from '../../../model/words/violations/cases.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
-import { withZoneNames } from '../../base/zone-name.ts';
+import { processName } from '../../base/server-name.ts';
 import { commandLabel } from '../../narration/command-labels.ts';
 import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
 import type { ForkFormatters } from '../../strings/fork-strings.ts';
-import { eventLogText, lazyStrings, tell } from '../../strings/index.ts';
+import { eventLogText, lazyStrings, tell, namesOf } from '../../strings/index.ts';
 import type { ExpectedVersusFound } from '../../causes/evidence-data.ts';
-import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
+import { KeyValueFormatter } from './quotes.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
-import { shortTs } from '../../strings/format.ts';
 
 export interface DescribedEventCard extends ExplanationCard {
   readonly lane: string;
@@ -48,22 +48,24 @@ export const formatSeconds = (at: SimTime): string => `${(at / US_PER_S).toFixed
 export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResult) {
   const rule = both.rule?.id ?? '';
   const formatter = new KeyValueFormatter(both, fork);
-  const names = namesIn(fork, formatter);
+  const runNames = namesOf(both.scenario);
+  const names = namesIn(fork, formatter, runNames);
   const tellCard = (card: ExplanationCard): DescribedEventCard => {
     const processId = card.process;
     const parts = [
-      eventsOn(card, { ...names, who: processId }, both.scenario),
+      eventsOn(card, { ...names, who: processName(processId) }, both.scenario),
       ...notesOn(card, fork),
     ].filter((part) => part !== '');
     const text = parts.map(sentence).join(' ');
     const lane = processLaneName(processId);
-    const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${processId} `;
+    const subject =
+      text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${processName(processId)} `;
     const lapse = forkStrings().lapses[rule] ?? forkStrings().plainLapse(rule);
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + lapse) : '' };
   };
   const cards = fork.cards.map(tellCard);
   const describeViolation = ({ says }: TimedViolation) =>
-    sentence(matchViolation(forkStrings().harms, says, names) ?? formatter.tell(says));
+    sentence(matchViolation(forkStrings().harms, says, names) ?? formatter.tell(says, runNames));
   const aftermathText = laterIn(both, fork.origin, describeViolation);
   return {
     cards,
@@ -78,13 +80,7 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
 }
 
 export const processLaneName = (processId: string): string =>
-  processId === '' ? forkStrings().network : capitalized(withProcessNames(processId));
-
-/**
- * Prepares text that was built with an explanation's `names` for display: server ids become display names, and the markers around keys and
- * values are removed.
- */
-export const toDisplayText = (text: string): string => stripQuoteMarks(withProcessNames(text));
+  processId === '' ? forkStrings().network : capitalized(processName(processId));
 
 const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
@@ -98,14 +94,11 @@ function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc,
   const first = neededCommands.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
   const describeOneCommand = (command: ScenarioCommand) => {
     const key = 'key' in command ? command.key : undefined;
-    const text = commandLabel(
+    const description = commandLabel(
       key === undefined ? command : Object.assign({}, command, { key: quotes.name(key) }),
       commands,
+      namesOf({ cluster }),
     );
-    // A request is shown as it was typed, so a key that looks like a server's id is not renamed.
-    const description = isRequest(command)
-      ? text
-      : rewriteOutsideQuotes(text, (own) => withZoneNames(withProcessNames(own), cluster));
     return forkStrings().commandAt(description, formatSeconds(command.at));
   };
   return {
@@ -117,16 +110,16 @@ function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc,
 function eventsOn(
   { at, events, healedAt }: ExplanationCard,
   names: ForkFormatters,
-  { commands }: ScenarioDoc,
+  { commands, cluster }: ScenarioDoc,
 ): string {
   // The trace records a lost disk as a crash.
   const losesDisk = (process: string) =>
     commands.some((each) => each.do === 'loseDisk' && each.at === at && process === `store-${each.store}`);
   const description = events
     .map((event) => {
-      if (isNewEventKind(event.kind)) return eventLogText(event);
+      if (isNewEventKind(event.kind)) return eventLogText(event, namesOf({ cluster }));
       if (event.kind === 'process.crashed' && losesDisk(event.process))
-        return forkStrings().losesDisk(event.process);
+        return forkStrings().losesDisk(processName(event.process));
       return (forkStrings().events[event.kind] as (event: ExplanationEvent, names: ForkFormatters) => string)(
         event,
         names,
@@ -151,9 +144,9 @@ function notesOn(card: ExplanationCard, { cards, arrows }: ForkExplanation): str
   const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
   return [
     isOvertaken ? applied(formatSeconds(appliedAt)) : '',
-    ...slowMessages.map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
-    sender !== '' && events.some(isAnswer) ? answered(sender) : '',
-    sender.startsWith('capture') && events.some(isCopy) ? sentBy(sender) : '',
+    ...slowMessages.map(({ from, at, sentAt }) => delayed(processName(from), formatDuration(at - sentAt))),
+    sender !== '' && events.some(isAnswer) ? answered(processName(sender)) : '',
+    sender.startsWith('capture') && events.some(isCopy) ? sentBy(processName(sender)) : '',
   ];
 }
 
@@ -171,7 +164,9 @@ function laterIn(
   if (total === null) return null;
   const [crash, ...otherCrashes] = crashes.filter(({ at }) => at > origin.at);
   const crashText =
-    crash === undefined ? '' : `${sentence(forkStrings().thenCrash(crash.process, otherCrashes.length))} `;
+    crash === undefined
+      ? ''
+      : `${sentence(forkStrings().thenCrash(processName(crash.process), otherCrashes.length))} `;
   return `${crashText}${forkStrings().later(formatSeconds(receiptAt))} ${total}`;
 }
 
@@ -191,33 +186,33 @@ export function arrowLabel({ messages }: ExplanationArrow): string {
   const name = kind === 'cdc.resolved' ? kinds.resolved : genericName;
   const delays = messages.filter(isSlowMessage).map(({ at, sentAt }) => at - sentAt);
   return [
-    messages.length > 1 ? via(withProcessNames(to)) : name,
+    messages.length > 1 ? via(processName(to)) : name,
     ...(delays.length === 0 ? [] : [slow(formatDuration(delays.reduce((a, b) => a + b)))]),
   ].join(' · ');
 }
-
-const withProcessNames = (text: string): string =>
-  rewriteOutsideQuotes(text, (own) =>
-    withDisplayNames(own.replaceAll(/\br-store-/g, `${forkStrings().downstream} store-`)),
-  );
 
 /** Capitalizes a sentence's first word if that is a plain lower-case word, so that an id such as `client-1` stays as it is. */
 const capitalized = (text: string): string =>
   text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
-const sentence = (text: string): string =>
-  stripQuoteMarks(forkStrings().sentence(capitalized(withProcessNames(text)).replace(/[.。]$/, '')));
+const sentence = (text: string): string => forkStrings().sentence(capitalized(text).replace(/[.。]$/, ''));
 
-function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueFormatter): ForkFormatters {
+function namesIn(
+  { cards, origin: { says } }: ForkExplanation,
+  quotes: KeyValueFormatter,
+  names: Names,
+): ForkFormatters {
   const violationArgs = new Set<unknown>(says);
   const transactions: Ts[] = [];
   return {
     who: '',
+    process: names.process,
     entry: says[0] === 'state-machine-safety.other-command' ? says[3] : 0,
     hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
     key: (key) => quotes.key(key),
-    ts: shortTs,
-    granted: (last, count) => shortTs(violationArgs.has(last) ? last : ((last - count + 1) as Ts)),
+    keyName: (key) => quotes.name(key),
+    ts: formatShortTs,
+    granted: (last, count) => formatShortTs(violationArgs.has(last) ? last : ((last - count + 1) as Ts)),
     value: (value) => quotes.value(value),
     txn(startTs) {
       const index = transactions.indexOf(startTs);
@@ -230,8 +225,8 @@ function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueF
     change({ keys, tss }) {
       const scores = keys.map((key, i) => Number(violationArgs.has(key)) + Number(violationArgs.has(tss[i])));
       const index = scores.indexOf(Math.max(...scores));
-      return [quotes.bareKey(keys[index] ?? ''), shortTs(tss[index] as Ts)];
+      return [quotes.bareKey(keys[index] ?? ''), formatShortTs(tss[index] as Ts)];
     },
-    tell,
+    tell: (statement) => tell(statement, names),
   };
 }

@@ -234,7 +234,7 @@ function roleOf({ isStep, events }: DescribedEventCard): string {
 }
 
 /** Matches a timestamp, a time, a number, or a name such as `client-1`, none of which may be broken across lines. */
-const UNBREAKABLE_PATTERN = /(\b\d[\d,]* · \d+|\b\d+ ms|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
+const UNBREAKABLE_PATTERN = /(\b\d[\d,]*#\d+|\b\d+ ms|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
 
 function Marked({ text, pair }: { text: string; pair: readonly string[] | null }) {
   return text.split(UNBREAKABLE_PATTERN).map((part, i) => {

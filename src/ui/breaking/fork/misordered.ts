@@ -1,7 +1,7 @@
 import type { ForkExplanation } from '../../../model/fork.ts';
 import type { Ts } from '../../../model/ts.ts';
+import { formatShortTs } from '../../../model/ts.ts';
 import { matchViolation, forViolations, type ViolationTable } from '../../../model/words/violations/cases.ts';
-import { shortTs } from '../../strings/format.ts';
 
 type Pair = readonly [number, number];
 
@@ -54,7 +54,7 @@ export function misorderedValuesIn(fork: ForkExplanation): readonly [string, str
   if (says[0] === 'tso-window.bound-fell') return formatPair([says[2], says[4]], (ms) => `${ms} ms`);
   return (
     formatPair(matchViolation(EPOCH_CASES, says), String) ??
-    formatPair(goingBack(fork) ?? matchViolation(TIMESTAMP_CASES, says), (ts) => shortTs(ts as Ts))
+    formatPair(goingBack(fork) ?? matchViolation(TIMESTAMP_CASES, says), (ts) => formatShortTs(ts as Ts))
   );
 }
 

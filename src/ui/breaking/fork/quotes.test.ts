@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from '../testing.ts';
-import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
+import { KeyValueFormatter } from './quotes.ts';
 
 const [FIRST, HARMED] = ['long-key-0001', 'long-key-0002'];
 
@@ -23,26 +23,14 @@ test('long keys get letters, the harmed one first, and no letter is a key of the
 
 test('a key is called a key if it looks like a word, and before "=" only if it is a letter for one', () => {
   const quotes = quotesOf(`* 1 a raw.locked key=${HARMED}`);
-  expect(['cat', 't1_7', HARMED].map((key) => stripQuoteMarks(quotes.key(key)))).toEqual([
-    'key cat',
-    't1_7',
-    'key k',
-  ]);
-  expect(['cat', HARMED].map((key) => stripQuoteMarks(quotes.bareKey(key)))).toEqual(['cat', 'key k']);
-  expect(stripQuoteMarks(`Key ${quotes.key('cat')} is lost`)).toBe('Key cat is lost');
+  expect(['cat', 't1_7', HARMED].map((key) => quotes.key(key))).toEqual(['key cat', 't1_7', 'key k']);
+  expect(['cat', HARMED].map((key) => quotes.bareKey(key))).toEqual(['cat', 'key k']);
 });
 
 test('a value is quoted, and long values are shortened so that they still differ', () => {
   const long = (end: string) => `${'x'.repeat(60)}${end}`;
   const quotes = quotesOf(`* 1 a raw.proposed value=${long('1')}\n* 2 a cdc.sent oldValue=${long('2')}`);
-  expect([stripQuoteMarks(quotes.value('new')), quotes.value(null)]).toEqual(['“new”', 'nothing']);
-  expect(stripQuoteMarks(quotes.value(long('1'))).length).toBeLessThan(60);
+  expect([quotes.value('new'), quotes.value(null)]).toEqual(['“new”', 'nothing']);
+  expect(quotes.value(long('1')).length).toBeLessThan(60);
   expect(quotes.value(long('1'))).not.toBe(quotes.value(long('2')));
-});
-
-test('a rewrite leaves keys and quoted text alone', () => {
-  const text = `one ${quotesOf('').bareKey('two')} three “four” "five" six`;
-  expect(stripQuoteMarks(rewriteOutsideQuotes(text, (words) => words.toUpperCase()))).toBe(
-    'ONE two THREE “four” "five" SIX',
-  );
 });

@@ -1,31 +1,13 @@
 import type { ExplanationEvent, ForkExplanation } from '../../../model/fork.ts';
+import type { Names } from '../../../model/names.ts';
 import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
 import { balanceOfBankRow, keyInSentence, shortValue } from '../../base/short-text.ts';
-import { shortenTimestampsInText } from '../../../model/ts.ts';
 import { say, currentVocabulary } from '../../strings/index.ts';
-import { MARKUP_BOUNDARY } from '../../strings/marked.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 
 /** Keys at least this long are replaced by a letter. It is the length of a workload's keys, such as `vd-t003k0000`. */
 const LONG_KEY = 12;
 const KEY_ALIAS_LETTERS = ['k', 'j', 'm', 'n', 'p', 'q', 'r', 's'];
-
-/** Marks a key or a value in a sentence, so that {@link rewriteOutsideQuotes} leaves it alone. */
-const verbatim = (text: string): string => MARKUP_BOUNDARY + text + MARKUP_BOUNDARY;
-
-/** Applies `rewrite` to a sentence, except for its keys, its values and anything else in quotation marks. */
-export function rewriteOutsideQuotes(text: string, rewrite: (words: string) => string): string {
-  return text
-    .split(new RegExp(`(“?${MARKUP_BOUNDARY}[^]*?${MARKUP_BOUNDARY}”?|“[^”]*”|"(?:[^"\\\\]|\\\\.)*")`))
-    .map((part, i) => (i % 2 === 0 ? rewrite(part) : part))
-    .join('');
-}
-
-/** Removes the marks around a sentence's keys and values, and a doubled "key key" where the sentence already said "key". */
-export const stripQuoteMarks = (text: string): string =>
-  text
-    .replaceAll(new RegExp(`([Kk]ey) key (?=${MARKUP_BOUNDARY})`, 'g'), '$1 ')
-    .replaceAll(MARKUP_BOUNDARY, '');
 
 /**
  * Formats the keys and values in the explanation of one failure, so that all its sentences agree. `fork` is null for the headline, which is
@@ -81,33 +63,33 @@ export class KeyValueFormatter {
 
   /** Formats a key for a sentence. A key shown as letters only, such as `a` or `fee`, gets "key" before it. */
   key(key: string): string {
-    return `${/^[a-z]+$/i.test(this.name(key)) ? 'key ' : ''}${verbatim(this.name(key))}`;
+    return `${/^[a-z]+$/i.test(this.name(key)) ? 'key ' : ''}${this.name(key)}`;
   }
 
   /**
-   * Formats a key for use before `=`, or in a sentence that was written for the log. The word "key" is added only if the key is abbreviated
+   * Formats a key for use before `=`. The word "key" is added only if the key is abbreviated
    * to a letter.
    */
   bareKey(key: string): string {
-    return this.letters.has(key) ? this.key(key) : verbatim(this.spelt(key));
+    return this.letters.has(key) ? this.key(key) : this.spelt(key);
   }
 
   value(text: string | null): string {
     if (text === null) return say.breaking.nothing;
     // A bank row is normally shortened to its balance. But if a violation compares two rows with the same balance, show how they differ.
     const comparedTexts = this.quoted.includes(text) ? this.quoted : [];
-    return balanceOfBankRow(text, comparedTexts) ?? `“${verbatim(shortValue(text, this.values))}”`;
+    return balanceOfBankRow(text, comparedTexts) ?? `“${shortValue(text, this.values)}”`;
   }
 
   /**
-   * Formats a violation in the log's wording, with its keys formatted by `bareKey`. If a key occurs twice among the parameters, the second
+   * Formats a violation in the log's wording, with its long keys abbreviated. If a key occurs twice among the parameters, the second
    * occurrence is a value and stays as it is.
    */
-  tell([id, ...about]: AnyStatement): string {
+  tell([id, ...about]: AnyStatement, names: Names): string {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;
-    const quotedParts = about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part));
-    return shortenTimestampsInText(formatStatement([id, ...quotedParts], currentVocabulary()));
+    const quotedParts = about.map((part, i) => (isKey(part, i) ? this.name(part) : part));
+    return formatStatement([id, ...quotedParts], currentVocabulary(), names);
   }
 }
 

@@ -1,10 +1,9 @@
 import type { Action } from '../../../model/command.ts';
 import { acceptsActions } from '../../base/playable.ts';
 import { refTo, storeOfRef } from '../../base/refs.ts';
-import { zoneNameIn } from '../../base/zone-name.ts';
 import { applyClickedAction } from '../../state/apply-click.ts';
 import { usePage, useUi } from '../../state/context.ts';
-import { say } from '../../strings/index.ts';
+import { say, namesOf } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
 import { upstreamStores } from '../../subjects/imported.ts';
 import { MoreActionsMenu } from '../../actions/action-button-bar.tsx';
@@ -42,7 +41,7 @@ export function ImportedClusterActionButtons() {
   const verbs: readonly Verb[] = [
     [{ do: PROCESS_VERBS[health], process }, name],
     [{ do: service === 'Up' ? 'deleteStore' : 'cancelDeleteStore', store: id }, name],
-    [{ do: isZoneDown ? 'restartAz' : 'killAz', az: zone }, zoneNameIn(frame, zone)],
+    [{ do: isZoneDown ? 'restartAz' : 'killAz', az: zone }, namesOf(frame).bareZone(zone)],
   ];
   const hasEnded = !acceptsActions(frame);
   return (

@@ -1,6 +1,7 @@
 import type { Frame, RegionRow, StoreRow } from '../../../model/frame.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import { refTo, storeOfRef } from '../../base/refs.ts';
+import { processName } from '../../base/server-name.ts';
 import { say } from '../../strings/index.ts';
 import { disabledActionVerb } from '../verbs.ts';
 import type { ActionButtonVerb } from '../verbs.ts';
@@ -68,7 +69,7 @@ function killVerb(region: RegionRow | undefined, [agent]: readonly StoreRow[]): 
   return {
     id: 'kill-agent',
     action: { do: 'kill', process: agent.process },
-    target: say.story.process(agent.process),
+    target: processName(agent.process),
     about: [refTo.store(agent.id)],
   };
 }

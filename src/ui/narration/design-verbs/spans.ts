@@ -3,8 +3,7 @@ import type { EntityRef } from '../../../model/inspection.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import { changefeedDeliveryOf, zonesWithStores } from '../../base/lookup.ts';
 import { processOfRef, refTo } from '../../base/refs.ts';
-import { zoneNameIn } from '../../base/zone-name.ts';
-import { say } from '../../strings/index.ts';
+import { say, namesOf } from '../../strings/index.ts';
 import { spansPictureAt } from '../../subjects/spans.ts';
 import { disabledActionVerb, killCaptureActionVerb } from '../verbs.ts';
 import type { ActionButtonVerb } from '../verbs.ts';
@@ -37,7 +36,7 @@ function addVerb(frame: Frame): ActionButtonVerb {
   return {
     id: 'add-capture',
     action: { do: 'addCapture', az: zone.id },
-    target: zoneNameIn(frame, zone.id),
+    target: namesOf(frame).bareZone(zone.id),
     about: [refTo.zone(zone.id)],
   };
 }

@@ -8,11 +8,10 @@ import type { OfferedOneClickAction } from '../../offers/offer.ts';
 import { offeredCutLinkActions, oneClickActionsOfKind } from '../../offers/offers.ts';
 import { refTo, regionOfRef } from '../../base/refs.ts';
 import type { Rect } from '../../base/geometry.ts';
-import { zoneNameIn } from '../../base/zone-name.ts';
 import type { StageLayout } from '../layout.ts';
 import type { DragState } from './drag-state.ts';
 import { zonesAtDragEnds, linkBetweenZones, zoneDragAction, storeRowRect } from './drag-state.ts';
-import { say } from '../../strings/index.ts';
+import { say, namesOf } from '../../strings/index.ts';
 
 /** The overlay during a drag on the cluster diagram: what is dragged, where it can be dropped, and what a drop there would do. */
 export function DragOverlay({ grab, frame, layout }: { grab: DragState; frame: Frame; layout: StageLayout }) {
@@ -124,7 +123,7 @@ function CutWords({ frame, link }: { frame: Frame; link: EntityRef | null }) {
 
 function Zone({ grab, frame, layout }: Of<'zone'>) {
   const zone = layout.bands.find((band) => band.zone.id === grab.zone);
-  const name = zoneNameIn(frame, grab.zone);
+  const name = namesOf(frame).bareZone(grab.zone);
   const zoneAction = zoneDragAction(grab.pulled);
   const offers = useMemo(
     () => (zoneAction === null ? [] : oneClickActionsOfKind(frame, refTo.zone(grab.zone), zoneAction)),

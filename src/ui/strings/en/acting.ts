@@ -43,8 +43,8 @@ export const commands = {
   moveLeader: (region: RegionId, store: StoreId) =>
     `transfer the leader of Region ${region} to store ${store}`,
   freeze: (process: string) => `pause ${process}`,
-  killAz: (zone: string) => `power off zone ${zone}`,
-  restartAz: (zone: string) => `power on zone ${zone}`,
+  killAz: (zone: string) => `power off ${zone}`,
+  restartAz: (zone: string) => `power on ${zone}`,
 } as const;
 
 export const drag = {

@@ -1,4 +1,4 @@
-import { formatTs } from '../../../model/ts.ts';
+import { formatShortTs } from '../../../model/ts.ts';
 import { keyVersionAnswerTexts } from '../../../model/words/clients.ts';
 import { english } from '../../../model/words/index.ts';
 
@@ -8,6 +8,6 @@ import { english } from '../../../model/words/index.ts';
  */
 export const engineEn: typeof english = {
   ...english,
-  ...keyVersionAnswerTexts(formatTs),
+  ...keyVersionAnswerTexts(formatShortTs),
   'inspect.label': (id) => (id === 'nothingToDo' ? 'idle PD schedulers' : english['inspect.label'](id)),
 };

@@ -54,7 +54,7 @@ export const guide = {
     newest: 'the latest write to a Region, until it is resolved',
     tide: 'resolved-ts watermarks: each column is a Region, and its water level is its resolved ts',
     fsync: 'fsync: the duration of recent disk writes',
-    stamp: 'ts 1,200 · 7: a timestamp with a physical time of 1,200 ms and a logical counter of 7',
+    stamp: 'ts 1,200#7: a timestamp with a physical time of 1,200 ms and a logical counter of 7',
     sorter: 'sorter: changes waiting for the resolved ts; sink: rows being written downstream',
     leader: 'leader: filled',
     follower: 'follower: outlined',

@@ -1,5 +1,6 @@
 /** The groups of the page's English strings, by the file of their area. The engine's statements and the lazily loaded strings are separate. */
 
+export { nameWordsEn as names } from '../../../model/names.ts';
 export { palette, menu, commands, drag, offers } from './acting.ts';
 export { board } from './board.ts';
 export { breaking, receipt } from './breaking.ts';

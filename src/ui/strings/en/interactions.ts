@@ -1,7 +1,8 @@
 import type { StoreId } from '../../../model/ids.ts';
 import type { RaftMessageContent } from '../../../model/journal.ts';
 import type { Ts } from '../../../model/ts.ts';
-import { briefDuration, shortTs } from '../format.ts';
+import { formatShortTs } from '../../../model/ts.ts';
+import { briefDuration } from '../format.ts';
 import { marked } from '../marked.ts';
 
 const entriesOf = ({ index, entries }: RaftMessageContent) =>
@@ -86,7 +87,7 @@ export const arrow = {
 } as const;
 
 export const ownWrite = {
-  answered: (ts: Ts) => `Response: OK, at ts ${shortTs(ts)}.`,
+  answered: (ts: Ts) => `Response: OK, at ts ${formatShortTs(ts)}.`,
   copied: (us: number) => `It was replicated after ${briefDuration(us)}.`,
   stampedAgain: 'new timestamp',
   waits: (cause: string) => `waiting: ${cause}`,

@@ -180,7 +180,6 @@ export const stageStringsEn = {
     label: 'Clocks',
     names: { 'batch-tso': 'Timestamps from PD', hlc: 'HLC: hybrid logical clocks' },
     short: { 'batch-tso': 'TSO cache', hlc: 'HLC' },
-    reading: (physical: string, logical: number) => `${physical}, logical ${logical}`,
     cached: (count: number) => `${grouped(count)} cached`,
     flushing: 'flushing',
     flushed: 'flushed',

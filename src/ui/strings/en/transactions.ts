@@ -16,7 +16,6 @@ const inMemory = (n: number) => (n === 1 ? 'One in-memory lock' : `${formatCount
 export const transactions = {
   spoken: (name: string) => `Transaction ${name}`,
   quoted: (name: string) => `“${name}”`,
-  account: (account: number | string) => `account ${account}`,
   rows: (rows: number) => countWithNoun(rows, 'row'),
   size: (rows: number, size: number) => `${countWithNoun(rows, 'row')}, ${bytes(size)}`,
   transfer: (from: number, to: number) => `transfer ${from}→${to}`,

@@ -44,7 +44,7 @@ test('faults of one lane that begin and end together share a bar, and nothing el
   const { bars } = described('', { bars: [...CUTS, ...others] });
   expect(bars.map(({ places }) => places)).toEqual([[0, 1], [2], [3], [4], [5]]);
   expect(bars.slice(0, 2)).toMatchObject([
-    { look: 'fault', label: 'partitioned from store 2; partitioned from east' },
+    { look: 'fault', label: 'partitioned from store 2; partitioned from zone east' },
     { label: 'partitioned from store 1' },
   ]);
 });

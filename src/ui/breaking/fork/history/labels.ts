@@ -14,7 +14,7 @@ import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import { briefDuration } from '../../../strings/format.ts';
 import type { BarFormatters, ForkFormatters } from '../../../strings/fork-strings.ts';
-import { toDisplayText, processLaneName, forkStrings } from '../describe-fork.ts';
+import { processLaneName, forkStrings } from '../describe-fork.ts';
 
 /** The style of a state bar in the diagram of a race. `owed` marks something that should have happened by now. */
 export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
@@ -108,11 +108,9 @@ export function labelRaceHistory(
       (forkStrings().history.marks[event.kind] as
         | ((own: RaceDiagramEvent, n: ForkFormatters) => string)
         | undefined);
-    return event === undefined || describeEvent === undefined
-      ? ''
-      : toDisplayText(describeEvent(event, names));
+    return event === undefined || describeEvent === undefined ? '' : describeEvent(event, names);
   };
-  const labels = history.bars.map((bar) => toDisplayText(labelOf(bar, history, names)));
+  const labels = history.bars.map((bar) => labelOf(bar, history, names));
   const bars = joined(history.bars, labels);
   const marks = cards.flatMap(({ at, process, events, isStep }, card): LabelledMark => {
     const barIndex = history.bars.findIndex(
@@ -165,7 +163,7 @@ export function labelRaceHistory(
         number,
         number,
       ],
-      label: toDisplayText(overlapLabel(overlap, history, names)),
+      label: overlapLabel(overlap, history, names),
     })),
     saved: history.differences.flatMap((each) => {
       const mark = tellDifference(each);
@@ -185,10 +183,10 @@ export function labelRaceHistory(
 function labelOf(bar: RaceDiagramBar, { key }: RaceDiagramData, names: ForkFormatters): string {
   const formatters: BarFormatters = {
     ...names,
-    who: bar.lane,
+    who: names.process(bar.lane),
     harmedKey: key,
-    subscriber: bar.subscriber ?? '',
-    otherEnd: ([, from, to]) => (from === bar.lane ? to : from).replace('az:', ''),
+    subscriber: names.process(bar.subscriber ?? ''),
+    otherEnd: ([, from, to]) => names.process(from === bar.lane ? to : from),
   };
   return (
     forkStrings().history.bars[bar.state] as (event: RaceDiagramBar['event'], n: BarFormatters) => string

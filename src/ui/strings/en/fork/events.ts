@@ -14,9 +14,9 @@ const STATES: Readonly<Record<string, string>> = {
   failed: 'stops with an error',
 };
 
-function linkFault(says: FaultStatement): string | null {
+function linkFault(says: FaultStatement, n: ForkFormatters): string | null {
   if (says[0] !== 'fault.link-cut' && says[0] !== 'fault.link-slow') return null;
-  const [from, to] = [says[1], says[2]].map((end) => end.replace('az:', 'zone '));
+  const [from, to] = [says[1], says[2]].map(n.process);
   const isOneWay = says[3] === 'one';
   if (says[0] === 'fault.link-cut')
     return `${from} ${isOneWay ? 'cannot reach' : 'is partitioned from'} ${to}`;
@@ -29,11 +29,12 @@ const describeArrival = (event: TargetWriteEvent, n: ForkFormatters) => {
 };
 
 export const eventCardStringsEn: EventCardStrings = {
-  'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
-  'process.crashed': ({ process }) => `${process} crashes`,
-  'process.paused': ({ process }) => `${process} pauses`,
-  'process.resumed': ({ process }) => `${process} resumes`,
-  'process.started': ({ process, incarnation }) => `${process} ${incarnation > 1 ? 'restarts' : 'starts'}`,
+  'fault.began': ({ says }, n) => linkFault(says, n) ?? n.tell(says),
+  'process.crashed': ({ process }, n) => `${n.process(process)} crashes`,
+  'process.paused': ({ process }, n) => `${n.process(process)} pauses`,
+  'process.resumed': ({ process }, n) => `${n.process(process)} resumes`,
+  'process.started': ({ process, incarnation }, n) =>
+    `${n.process(process)} ${incarnation > 1 ? 'restarts' : 'starts'}`,
   'pd.elected': (_, n) => `${n.who} becomes the PD leader`,
   'pd.stepped-down': (_, n) => `${n.who} steps down as the PD leader`,
   'tso.granted': ({ last, count }, n) => `${n.who} allocates timestamp ${n.granted(last, count)}`,
@@ -62,7 +63,8 @@ export const eventCardStringsEn: EventCardStrings = {
     `${n.who} merges Region ${source} into Region ${region}`,
   'region.merge-rolled-back': ({ region }, n) => `${n.who} rolls back the merge of Region ${region}`,
   'region.destroyed': ({ region }, n) => `${n.who} destroys its replica of Region ${region}`,
-  'region.store-not-match': ({ meantFor }, n) => `${n.who} rejects a request meant for ${meantFor}`,
+  'region.store-not-match': ({ meantFor }, n) =>
+    `${n.who} rejects a request meant for ${n.process(meantFor)}`,
   'client.invoked': ({ op, key, value }, n) =>
     op === 'get'
       ? `${n.who} sends a read of ${n.key(key)}`
@@ -88,7 +90,7 @@ export const eventCardStringsEn: EventCardStrings = {
   'txn.read-for-update': ({ startTs, keys, values }, n) =>
     `${n.txn(startTs)} reads ${n.rows(keys, values)} to update it`,
   'txn.prewrite-proposed': ({ startTs, key, primary }, n) =>
-    `${n.txn(startTs)} prewrites ${key === primary ? 'its primary key ' : ''}${n.key(key)}, to lock it`,
+    `${n.txn(startTs)} prewrites ${key === primary ? `its primary key ${n.keyName(key)}` : n.key(key)}, to lock it`,
   'txn.commit-proposed': ({ startTs, key, value, ts, sourceTs }, n) =>
     sourceTs > 0
       ? `${n.who} commits ${n.key(key)} at ${n.ts(ts)}, replicated from ${n.ts(sourceTs)}`
@@ -110,7 +112,7 @@ export const eventCardStringsEn: EventCardStrings = {
   'safe-ts.reset': ({ region, ts, after }, n) =>
     `after the ${after}, the safe ts of Region ${region} is ${n.ts(ts)}`,
   'cdc.subscribed': ({ region, capture, checkpointTs }, n) =>
-    `${capture} subscribes to Region ${region}, from ${n.ts(checkpointTs)}`,
+    `${n.process(capture)} subscribes to Region ${region}, from ${n.ts(checkpointTs)}`,
   'cdc.sent-txn': ({ key, oldValue }, n) =>
     `${n.who} sends the capture a change of ${n.key(key)}, with the old value ${n.value(oldValue)}`,
   'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} asks the leader to lock its keys`,
@@ -123,7 +125,7 @@ export const eventCardStringsEn: EventCardStrings = {
   'cdc.error': ({ region, error }, n) => `${n.who} ends a subscription to Region ${region} with ${error}`,
   'cdc.sink-memory': ({ used }, n) => `${n.who} buffers ${used} bytes of unsent changes`,
   'owner.elected': (_, n) => `${n.who} becomes the owner`,
-  'capture.gone': ({ capture }, n) => `${n.who} learns that ${capture} has lost its lease`,
+  'capture.gone': ({ capture }, n) => `${n.who} learns that ${n.process(capture)} has lost its lease`,
   'capture.session-lost': (_, n) => `${n.who} stops all of its work`,
   'span.table-state': ({ span, checkpoint }, n) =>
     `${n.who} starts to replicate the keys ${span}, from ${n.ts(checkpoint)}`,
@@ -134,7 +136,7 @@ export const eventCardStringsEn: EventCardStrings = {
   'changefeed.checkpoint': ({ changefeed, checkpoint }, n) =>
     `the checkpoint of ${changefeed} advances to ${n.ts(checkpoint)}`,
   'changefeed.persisted': ({ process, checkpoint }, n) =>
-    `${process} has stored the checkpoint ${n.ts(checkpoint)}`,
+    `${n.process(process)} has stored the checkpoint ${n.ts(checkpoint)}`,
   'changefeed.state-changed': ({ changefeed, state }) =>
     `changefeed ${changefeed} ${STATES[state] ?? `is ${state}`}`,
   'ddl.done': ({ verb, table, ts, version }, n) =>
@@ -157,6 +159,7 @@ export const eventCardStringsEn: EventCardStrings = {
   'stream.committing': (_, n) => `${n.who} starts to commit a checkpoint`,
   'stream.committed': ({ view, epoch }) => `the view “${view}” commits epoch ${epoch}`,
   'stream.truncated': ({ view, epoch }, n) => `${n.who} truncates the log of “${view}” up to epoch ${epoch}`,
-  'stream.restarting': ({ culprit }, n) => `${n.who} restarts views after a failure of “${culprit}”`,
+  'stream.restarting': ({ culprit }, n) =>
+    `${n.who} restarts views after a failure of “${n.process(culprit)}”`,
   'stream.opening': ({ view, epoch }) => `the view “${view}” restarts from epoch ${epoch}`,
 };

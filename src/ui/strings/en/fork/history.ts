@@ -17,10 +17,10 @@ export const raceHistoryStringsEn: HistoryStrings = {
       switch (says[0]) {
         case 'fault.link-cut':
           if (says[3] !== 'one') return `partitioned from ${n.otherEnd(says)}`;
-          return `traffic blocked ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
+          return `traffic blocked ${n.process(says[1]) === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
         case 'fault.link-slow':
           if (says[3] !== 'one') return `slow link with ${n.otherEnd(says)}`;
-          return `slow link ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
+          return `slow link ${n.process(says[1]) === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
         case 'fault.worker-stalled':
           return `${says[2]} worker stalled`;
         case 'fault.disk-stalled':
@@ -87,7 +87,7 @@ export const raceHistoryStringsEn: HistoryStrings = {
     'cdc.sent': ({ key, ts }, n) => `sends ${n.key(key)} at ${n.ts(ts)}`,
     'cdc.resolved': ({ ts }, n) => `resolved ts ${n.ts(ts)}`,
     'cdc.error': ({ error }) => `notifies the capture: ${error}`,
-    'capture.gone': ({ capture }) => `${capture} lost its lease`,
+    'capture.gone': ({ capture }, n) => `${n.process(capture)} lost its lease`,
     'capture.session-lost': () => 'stops all work',
     'puller.resolved': ({ ts }, n) => `resolved ts ${n.ts(ts)}`,
     'sink.wrote': ({ key, ts }, n) => `writes ${n.key(key)} at ${n.ts(ts)}`,

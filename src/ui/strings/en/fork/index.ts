@@ -22,7 +22,6 @@ export const forkEn = {
   fullKey: (name: string, key: string) => `Key ${name} is ${key}.`,
   stretched: 'Time is stretched between the steps.',
   network: 'Network',
-  downstream: 'downstream',
   transaction: (number: number) => `transaction T${number}`,
   sentence: (text: string) => `${text}.`,
   and: '; ',

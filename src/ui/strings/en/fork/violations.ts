@@ -35,7 +35,7 @@ export const violationStringsEn: ViolationTable<string, ForkFormatters> = {
   'downstream-equality.spoiled': ([, , [, key]], n) =>
     `The checkpoint has passed ${n.key(key)}, but it differs between the two clusters`,
   'single-writer.former-holder': ([, former, key, , , holder], n) =>
-    `${former} writes ${n.key(key)} while ${holder} replicates the same range`,
+    `${n.process(former)} writes ${n.key(key)} while ${n.process(holder)} replicates the same range`,
   'snapshot-isolation.lost-update': ([, key, startTs, , otherTs], n) =>
     `${n.txn(startTs)} overwrites ${n.key(key)} without having seen the update of ${n.txn(otherTs)}`,
   'snapshot-isolation.wrong-version': ([, , key, readTs, found, right, ts], n) =>
@@ -68,10 +68,10 @@ export const violationStringsEn: ViolationTable<string, ForkFormatters> = {
     `The view “${view}” is at epoch ${epoch}, while “${upstream}”, which it reads, is at ${other}`,
   'stream-log-kept.truncated': ([, , view, epoch, reader, other]) =>
     `The log of “${view}” is truncated up to epoch ${epoch}, but the view “${reader}” has committed only ${other}`,
-  'target-contents.differs': ([, , target]) =>
-    `The checkpoint has passed changes whose rows are wrong or missing in ${target}`,
-  'ddl-once.piled-up': ([_id, _changefeed, verb, _table, _jobTs, target, times]) =>
-    `After a timeout, ${verb} is queued ${times} times in ${target}, which will run each`,
+  'target-contents.differs': ([, , target], n) =>
+    `The checkpoint has passed changes whose rows are wrong or missing in ${n.process(target)}`,
+  'ddl-once.piled-up': ([_id, _changefeed, verb, _table, _jobTs, target, times], n) =>
+    `After a timeout, ${verb} is queued ${times} times in ${n.process(target)}, which will run each`,
   'merge-completeness.late-write': ([, region, key, , index, frozen], n) =>
     `A write of ${n.key(key)} takes effect at log entry ${index}, although Region ${region} applied PrepareMerge at entry ${frozen}`,
 };

@@ -8,9 +8,9 @@ const STATES: Readonly<Record<string, string>> = {
   failed: '因错误而停止',
 };
 
-function linkFault(says: FaultStatement): string | null {
+function linkFault(says: FaultStatement, n: ForkFormatters): string | null {
   if (says[0] !== 'fault.link-cut' && says[0] !== 'fault.link-slow') return null;
-  const [from, to] = [says[1], says[2]].map((end) => end.replace('az:', '可用区 '));
+  const [from, to] = [says[1], says[2]].map(n.process);
   const link = says[3] === 'one' ? `从 ${from} 到 ${to} 的` : `${from} 与 ${to} 之间的`;
   return says[0] === 'fault.link-cut' ? `${link}链路中断` : `${link}消息延迟 ${formatDuration(says[4])}`;
 }
@@ -21,11 +21,12 @@ const describeArrival = (event: TargetWriteEvent, n: ForkFormatters) => {
 };
 
 export const eventCardStringsZh: EventCardStrings = {
-  'fault.began': ({ says }, n) => linkFault(says) ?? n.tell(says),
-  'process.crashed': ({ process }) => `${process} 崩溃`,
-  'process.paused': ({ process }) => `${process} 暂停`,
-  'process.resumed': ({ process }) => `${process} 恢复运行`,
-  'process.started': ({ process, incarnation }) => `${process} ${incarnation > 1 ? '重启' : '启动'}`,
+  'fault.began': ({ says }, n) => linkFault(says, n) ?? n.tell(says),
+  'process.crashed': ({ process }, n) => `${n.process(process)} 崩溃`,
+  'process.paused': ({ process }, n) => `${n.process(process)} 暂停`,
+  'process.resumed': ({ process }, n) => `${n.process(process)} 恢复运行`,
+  'process.started': ({ process, incarnation }, n) =>
+    `${n.process(process)} ${incarnation > 1 ? '重启' : '启动'}`,
   'pd.elected': (_, n) => `${n.who} 成为 PD 的 leader`,
   'pd.stepped-down': (_, n) => `${n.who} 卸任 PD 的 leader`,
   'tso.granted': ({ last, count }, n) => `${n.who} 分配时间戳 ${n.granted(last, count)}`,
@@ -51,7 +52,7 @@ export const eventCardStringsZh: EventCardStrings = {
   'region.merge-committed': ({ region, source }, n) => `${n.who} 把 Region ${source} 合并进 Region ${region}`,
   'region.merge-rolled-back': ({ region }, n) => `${n.who} 回滚了 Region ${region} 的合并`,
   'region.destroyed': ({ region }, n) => `${n.who} 销毁了自己的 Region ${region} 副本`,
-  'region.store-not-match': ({ meantFor }, n) => `${n.who} 拒绝了一个发给 ${meantFor} 的请求`,
+  'region.store-not-match': ({ meantFor }, n) => `${n.who} 拒绝了一个发给 ${n.process(meantFor)} 的请求`,
   'client.invoked': ({ op, key, value }, n) =>
     op === 'get'
       ? `${n.who} 请求读取 ${n.key(key)}`
@@ -77,7 +78,7 @@ export const eventCardStringsZh: EventCardStrings = {
   'txn.read-for-update': ({ startTs, keys, values }, n) =>
     `${n.txn(startTs)} 为更新而读到 ${n.rows(keys, values)}`,
   'txn.prewrite-proposed': ({ startTs, key, primary }, n) =>
-    `${n.txn(startTs)} 对 ${key === primary ? 'primary key ' : ''}${n.key(key)} 做 prewrite，以锁住它`,
+    `${n.txn(startTs)} 对 ${key === primary ? `primary key ${n.keyName(key)}` : n.key(key)} 做 prewrite，以锁住它`,
   'txn.commit-proposed': ({ startTs, key, value, ts, sourceTs }, n) =>
     sourceTs > 0
       ? `${n.who} 在 ${n.ts(ts)} 提交了 ${n.key(key)} 在 ${n.ts(sourceTs)} 的副本`
@@ -99,7 +100,7 @@ export const eventCardStringsZh: EventCardStrings = {
   'safe-ts.reset': ({ region, ts, after }, n) =>
     `${after === 'merge' ? '合并' : '快照'}之后，Region ${region} 的 safe ts 为 ${n.ts(ts)}`,
   'cdc.subscribed': ({ region, capture, checkpointTs }, n) =>
-    `${capture} 从 ${n.ts(checkpointTs)} 起订阅 Region ${region}`,
+    `${n.process(capture)} 从 ${n.ts(checkpointTs)} 起订阅 Region ${region}`,
   'cdc.sent-txn': ({ key, oldValue }, n) =>
     `${n.who} 把 ${n.key(key)} 的变更发给 capture，旧值为 ${n.value(oldValue)}`,
   'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} 请求 leader 锁住它的 key`,
@@ -111,7 +112,7 @@ export const eventCardStringsZh: EventCardStrings = {
   'cdc.error': ({ region, error }, n) => `${n.who} 以 ${error} 终止了 Region ${region} 的一个订阅`,
   'cdc.sink-memory': ({ used }, n) => `${n.who} 积压了 ${used} 字节未发出的变更`,
   'owner.elected': (_, n) => `${n.who} 成为 owner`,
-  'capture.gone': ({ capture }, n) => `${n.who} 得知 ${capture} 已失去租约`,
+  'capture.gone': ({ capture }, n) => `${n.who} 得知 ${n.process(capture)} 已失去租约`,
   'capture.session-lost': (_, n) => `${n.who} 停止了全部工作`,
   'span.table-state': ({ span, checkpoint }, n) =>
     `${n.who} 从 ${n.ts(checkpoint)} 开始同步 ${span} 范围的 key`,
@@ -121,7 +122,8 @@ export const eventCardStringsZh: EventCardStrings = {
   'sink.flushed': ({ ts }, n) => `${n.who} 报告 ${n.ts(ts)} 及之前的变更已写入`,
   'changefeed.checkpoint': ({ changefeed, checkpoint }, n) =>
     `${changefeed} 的 checkpoint 表示 ${n.ts(checkpoint)} 及之前已全部同步`,
-  'changefeed.persisted': ({ process, checkpoint }, n) => `${process} 已保存 checkpoint ${n.ts(checkpoint)}`,
+  'changefeed.persisted': ({ process, checkpoint }, n) =>
+    `${n.process(process)} 已保存 checkpoint ${n.ts(checkpoint)}`,
   'changefeed.state-changed': ({ changefeed, state }) =>
     `changefeed ${changefeed} ${STATES[state] ?? `进入 ${state} 状态`}`,
   'ddl.done': ({ verb, table, ts, version }, n) =>
@@ -144,6 +146,6 @@ export const eventCardStringsZh: EventCardStrings = {
   'stream.committing': (_, n) => `${n.who} 开始提交一个 checkpoint`,
   'stream.committed': ({ view, epoch }) => `视图 “${view}” 提交 epoch ${epoch}`,
   'stream.truncated': ({ view, epoch }, n) => `${n.who} 把 “${view}” 的日志截断到 epoch ${epoch}`,
-  'stream.restarting': ({ culprit }, n) => `${n.who} 在“${culprit}”出错后重启视图`,
+  'stream.restarting': ({ culprit }, n) => `${n.who} 在“${n.process(culprit)}”出错后重启视图`,
   'stream.opening': ({ view, epoch }) => `视图 “${view}” 从 epoch ${epoch} 重新开始`,
 };

@@ -19,10 +19,10 @@ export const raceHistoryStringsZh: HistoryStrings = {
       switch (says[0]) {
         case 'fault.link-cut':
           if (says[3] !== 'one') return `与 ${n.otherEnd(says)} 断开`;
-          return `${says[1] === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的消息不通`;
+          return `${n.process(says[1]) === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的消息不通`;
         case 'fault.link-slow':
           if (says[3] !== 'one') return `与 ${n.otherEnd(says)} 的链路变慢`;
-          return `${says[1] === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的链路变慢`;
+          return `${n.process(says[1]) === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的链路变慢`;
         case 'fault.worker-stalled':
           return `${says[2]} 线程卡住`;
         case 'fault.disk-stalled':
@@ -84,7 +84,7 @@ export const raceHistoryStringsZh: HistoryStrings = {
     'cdc.sent': ({ key, ts }, n) => `发送 ${n.ts(ts)} 的 ${n.key(key)}`,
     'cdc.resolved': ({ ts }, n) => `resolved ts ${n.ts(ts)}`,
     'cdc.error': ({ error }) => `通知 capture：${error}`,
-    'capture.gone': ({ capture }) => `${capture} 已失联`,
+    'capture.gone': ({ capture }, n) => `${n.process(capture)} 已失联`,
     'capture.session-lost': () => '停止所有工作',
     'puller.resolved': ({ ts }, n) => `resolved ts ${n.ts(ts)}`,
     'sink.wrote': ({ key, ts }, n) => `写出 ${n.ts(ts)} 的 ${n.key(key)}`,

@@ -22,7 +22,6 @@ export const forkZh: ForkStrings = {
   fullKey: (name, key) => `key ${name} 即 ${key}。`,
   stretched: '各步之间的时间不按比例。',
   network: '网络',
-  downstream: '下游',
   transaction: (number) => `事务 T${number}`,
   sentence: (text) => `${text}。`,
   and: '；',

@@ -33,7 +33,7 @@ export const violationStringsZh: ViolationTable<string, ForkFormatters> = {
   'downstream-equality.spoiled': ([, , [, key]], n) =>
     `checkpoint 已越过 ${n.key(key)}，而它在两个集群中不一致`,
   'single-writer.former-holder': ([, former, key, , , holder], n) =>
-    `${former} 写入了 ${n.key(key)}，而 ${holder} 也在同步同一范围`,
+    `${n.process(former)} 写入了 ${n.key(key)}，而 ${n.process(holder)} 也在同步同一范围`,
   'snapshot-isolation.lost-update': ([, key, startTs, , otherTs], n) =>
     `${n.txn(startTs)} 没有看到 ${n.txn(otherTs)} 的更新就覆盖了 ${n.key(key)}`,
   'snapshot-isolation.wrong-version': ([, , key, readTs, found, right, ts], n) =>
@@ -66,10 +66,10 @@ export const violationStringsZh: ViolationTable<string, ForkFormatters> = {
     `视图 “${view}” 已到 epoch ${epoch}，而它所读取的 “${upstream}” 还在 ${other}`,
   'stream-log-kept.truncated': ([, , view, epoch, reader, other]) =>
     `“${view}” 的日志已截断到 epoch ${epoch}，而视图 “${reader}” 只提交到 ${other}`,
-  'target-contents.differs': ([, , target]) =>
-    `checkpoint 已越过一些变更，而它们的行在 ${target} 中错误或缺失`,
-  'ddl-once.piled-up': ([_id, _changefeed, verb, _table, _jobTs, target, times]) =>
-    `超时之后，${verb} 在 ${target} 中排队了 ${times} 次，每一次都会被执行`,
+  'target-contents.differs': ([, , target], n) =>
+    `checkpoint 已越过一些变更，而它们的行在 ${n.process(target)} 中错误或缺失`,
+  'ddl-once.piled-up': ([_id, _changefeed, verb, _table, _jobTs, target, times], n) =>
+    `超时之后，${verb} 在 ${n.process(target)} 中排队了 ${times} 次，每一次都会被执行`,
   'merge-completeness.late-write': ([, region, key, , index, frozen], n) =>
     `对 ${n.key(key)} 的写入在第 ${index} 条日志生效，尽管 Region ${region} 已在第 ${frozen} 条执行 PrepareMerge`,
 };

@@ -1,35 +1,37 @@
 import type { RawEvent } from '../../../../model/events/raw.ts';
 import { formatDuration } from '../../../../model/time.ts';
 import type { EventOf } from '../../../../model/trace.ts';
-import { formatTs } from '../../../../model/ts.ts';
 import { formatBoundary, shortValue } from '../../../../model/words/formats.ts';
 import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 
 export const rawLines: LogLinesFor<RawEvent['kind']> = {
-  'client.invoked': (event) => `${event.client} 开始 ${operation(event)}`,
-  'client.scan-began': ({ client, from, to, limit, reverse }) =>
-    `${client} 开始${reverse ? '反向' : ''}扫描，从 ${formatBoundary(from, 'start')} 到 ${formatBoundary(to, 'end')}，最多 ${limit} 个 key`,
-  'client.scanned': ({ client, regionCount, keys, latencyUs }) =>
-    `${client}：对 ${regionCount} 个 Region 的扫描返回 ${keys.length} 个 key，用时 ${formatDuration(latencyUs)}`,
-  'client.scan-failed': ({ client, error }) => `${client}：扫描失败：${error}`,
-  'client.acked': (event) => `${event.client}：${outcome(event)}，用时 ${formatDuration(event.latencyUs)}`,
-  'client.failed': ({ client, op, key, error }) => `${client}：${key} 的 ${op} 失败：${error}`,
-  'client.unknown': ({ client, op, key, error }) => `${client}：${key} 的 ${op} 没有响应，结果未知：${error}`,
-  'client.answered': ({ client, typed, answer }) => `${client}：${typed} → ${answer}`,
-  'client.retried': ({ client, request, attempt, error }) =>
-    `${client} 重试请求 ${request}，第 ${attempt} 次：${error}`,
-  'workload.resumed': ({ client, workload }) => `${client} 恢复负载“${workload}”`,
-  'workload.loaded': ({ client, workload }) => `${client} 已写入负载“${workload}”的初始数据`,
-  'workload.finished': ({ client, workload, ts }) => `${client} 在 ${formatTs(ts)} 完成负载“${workload}”`,
-  'raw.proposed': ({ region, store, value, key, ts, index, term }) =>
-    `Region ${region}：store ${store} 提议 ${value === null ? 'delete' : 'put'} ${key}，时间戳 ${formatTs(ts)}，任期 ${term} 的第 ${index} 条`,
-  'raw.locked': ({ region, store, ts }) =>
-    `Region ${region}：store ${store} 上有未完成的写入，resolved ts 必须小于 ${formatTs(ts)}`,
-  'raw.stamped': ({ region, store, request, ts }) =>
-    `Region ${region}：store ${store} 给请求 ${request} 的写入分配时间戳 ${formatTs(ts)}`,
-  'raw.unlocked': ({ region, store, ts }) =>
-    `Region ${region}：store ${store} 释放 ${formatTs(ts)} 的写入持有的内存锁`,
-  'raw.expired': ({ store, key, ts }) => `Store ${store} 视 ${key} 为不存在：${formatTs(ts)} 的版本已过期`,
+  'client.invoked': (event, n) => `${n.process(event.client)} 开始 ${operation(event)}`,
+  'client.scan-began': ({ client, from, to, limit, reverse }, n) =>
+    `${n.process(client)} 开始${reverse ? '反向' : ''}扫描，从 ${formatBoundary(from, 'start')} 到 ${formatBoundary(to, 'end')}，最多 ${limit} 个 key`,
+  'client.scanned': ({ client, regionCount, keys, latencyUs }, n) =>
+    `${n.process(client)}：对 ${regionCount} 个 Region 的扫描返回 ${keys.length} 个 key，用时 ${formatDuration(latencyUs)}`,
+  'client.scan-failed': ({ client, error }, n) => `${n.process(client)}：扫描失败：${error}`,
+  'client.acked': (event, n) =>
+    `${n.process(event.client)}：${outcome(event)}，用时 ${formatDuration(event.latencyUs)}`,
+  'client.failed': ({ client, op, key, error }, n) => `${n.process(client)}：${key} 的 ${op} 失败：${error}`,
+  'client.unknown': ({ client, op, key, error }, n) =>
+    `${n.process(client)}：${key} 的 ${op} 没有响应，结果未知：${error}`,
+  'client.answered': ({ client, typed, answer }, n) => `${n.process(client)}：${typed} → ${answer}`,
+  'client.retried': ({ client, request, attempt, error }, n) =>
+    `${n.process(client)} 重试请求 ${request}，第 ${attempt} 次：${error}`,
+  'workload.resumed': ({ client, workload }, n) => `${n.process(client)} 恢复负载“${workload}”`,
+  'workload.loaded': ({ client, workload }, n) => `${n.process(client)} 已写入负载“${workload}”的初始数据`,
+  'workload.finished': ({ client, workload, ts }, n) =>
+    `${n.process(client)} 在 ${n.ts(ts)} 完成负载“${workload}”`,
+  'raw.proposed': ({ region, store, value, key, ts, index, term }, n) =>
+    `Region ${region}：store ${store} 提议 ${value === null ? 'delete' : 'put'} ${key}，时间戳 ${n.ts(ts)}，任期 ${term} 的第 ${index} 条`,
+  'raw.locked': ({ region, store, ts }, n) =>
+    `Region ${region}：store ${store} 上有未完成的写入，resolved ts 必须小于 ${n.ts(ts)}`,
+  'raw.stamped': ({ region, store, request, ts }, n) =>
+    `Region ${region}：store ${store} 给请求 ${request} 的写入分配时间戳 ${n.ts(ts)}`,
+  'raw.unlocked': ({ region, store, ts }, n) =>
+    `Region ${region}：store ${store} 释放 ${n.ts(ts)} 的写入持有的内存锁`,
+  'raw.expired': ({ store, key, ts }, n) => `Store ${store} 视 ${key} 为不存在：${n.ts(ts)} 的版本已过期`,
   'raw.refused': ({ region, store, request, error }) =>
     `Region ${region}：store ${store} 拒绝请求 ${request}：${error}`,
 };

@@ -5,8 +5,8 @@ import type { LogLinesFor } from '../../../../model/words/log/lines.ts';
 export const regionLines: LogLinesFor<RegionEvent['kind']> = {
   'region.updated': (event) =>
     `Region ${event.region}：store ${event.store} ${CHANGES[event.reason]} ${formatKeyRange(event)}，epoch ${event.confVer}.${event.version}`,
-  'region.store-not-match': ({ store, region, from, meantFor }) =>
-    `Region ${region}：${from} 请求的是 ${meantFor}，但该地址已属于 store ${store}`,
+  'region.store-not-match': ({ store, region, from, meantFor }, n) =>
+    `Region ${region}：${n.process(from)} 请求的是 ${n.process(meantFor)}，但该地址已属于 store ${store}`,
   'region.destroyed': ({ region, store, reason }) =>
     `Region ${region}：store ${store} 销毁自己的 peer：${reason}`,
   'region.split-proposed': ({ region, store, splitKey, newRegion }) =>

@@ -6,14 +6,16 @@ import { restartCauseZh } from '../words/streaming.ts';
 export const streamLinesZh: LogLinesFor<StreamEvent['kind']> = {
   'stream.configured': ({ stream, scope, isolation, intervalUs, frequency }) =>
     `${stream}：范围 ${scope}，隔离${isolation ? '开' : '关'}，每 ${formatDuration(intervalUs)} 一个 barrier，checkpoint 频率 ${frequency}`,
-  'stream.defined': ({ stream, view, process, sql }) => `${stream}：${process} 上的 ${view} 定义为 ${sql}`,
+  'stream.defined': ({ stream, view, process, sql }, n) =>
+    `${stream}：${n.process(process)} 上的 ${view} 定义为 ${sql}`,
   'stream.backfilled': ({ stream, view, done, total }) =>
     `${stream}：${view} 提交了快照 ${total} 行中的 ${done} 行`,
   'stream.merging': ({ stream, view, views, epoch }) =>
     `${stream}：${views.join(', ')} 的下一个 barrier 等待 ${view} 到达 epoch ${epoch}`,
   'stream.joined': ({ stream, view, epoch }) => `${stream}：${view} 在 epoch ${epoch} 并入所属的图`,
   'stream.created': ({ stream, view }) => `${stream}：${view} 已追平，可以读取`,
-  'stream.moved': ({ stream, view, from, to }) => `${stream}：${view} 从 ${from} 迁移到 ${to}`,
+  'stream.moved': ({ stream, view, from, to }, n) =>
+    `${stream}：${view} 从 ${n.process(from)} 迁移到 ${n.process(to)}`,
   'stream.dropped': ({ stream, view }) => `${stream}：${view} 已删除`,
   'stream.injected': ({ stream, views, epoch, checkpoint, held }) =>
     `${stream}：meta 为 ${views.join(', ')} 注入 ${checkpoint ? 'checkpoint barrier' : 'barrier'} ${epoch}${held.length > 0 ? `，并暂停 ${held.join(', ')}` : ''}`,
@@ -34,8 +36,8 @@ export const streamLinesZh: LogLinesFor<StreamEvent['kind']> = {
   'stream.published': ({ stream, version, logBytes }) =>
     `${stream}：版本 ${version} 已持久化，保留 ${logBytes} 字节日志`,
   'stream.visible': ({ stream, version }) => `${stream}：查询看到版本 ${version}`,
-  'stream.restarting': ({ stream, views, cause, culprit }) =>
-    `${stream}：meta 重启 ${views.join(', ')}：${restartCauseZh(cause, culprit)}`,
+  'stream.restarting': ({ stream, views, cause, culprit }, n) =>
+    `${stream}：meta 重启 ${views.join(', ')}：${restartCauseZh(cause, n.process(culprit))}`,
   'stream.opening': ({ stream, view, epoch }) => `${stream}：meta 在 epoch ${epoch} 打开 ${view}`,
   'stream.opened': ({ stream, view, epochs }) =>
     `${stream}：${view} 已载入 epoch ${[...new Set(epochs)].join(' 与 ')} 的状态`,

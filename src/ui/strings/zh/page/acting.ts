@@ -40,8 +40,8 @@ export const menu: Strings['menu'] = {
 export const commands: Strings['commands'] = {
   moveLeader: (region, store) => `把 Region ${region} 的 leader 迁移到 store ${store}`,
   freeze: (process) => `冻结 ${process}`,
-  killAz: (zone) => `让可用区 ${zone} 断电`,
-  restartAz: (zone) => `给可用区 ${zone} 通电`,
+  killAz: (zone) => `让${zone} 断电`,
+  restartAz: (zone) => `给${zone} 通电`,
 };
 
 export const drag: Strings['drag'] = {

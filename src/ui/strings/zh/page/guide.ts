@@ -55,7 +55,7 @@ export const guide: Strings['guide'] = {
     newest: 'Region 中尚未被 resolved ts 越过的最新写入',
     tide: '水位图：每列是一个 Region，水位以下的数据已完整',
     fsync: 'fsync：最近几次写盘的耗时',
-    stamp: 'ts 1,200 · 7：时间戳，PD 时钟的毫秒数与计数',
+    stamp: 'ts 1,200#7：时间戳，物理时间为 1,200 ms，逻辑计数为 7',
     sorter: 'sorter：等待 resolved ts 的变更；sink：发往下游途中的行',
     leader: 'leader：实心',
     follower: 'follower：空心',

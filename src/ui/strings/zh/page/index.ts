@@ -1,5 +1,6 @@
 /** The page's strings in Simplified Chinese. Terms that Chinese engineers use in English (Region, leader, resolved ts …) are not translated. */
 
+export { names } from './names.ts';
 export { palette, menu, commands, drag, offers } from './acting.ts';
 export { breaking, receipt } from './breaking.ts';
 export { builder } from './builder.ts';

@@ -1,6 +1,7 @@
+import { formatShortTs } from '../../../../model/ts.ts';
 import type { Strings } from '../../index.ts';
 import type { RaftMessageContent } from '../../../../model/journal.ts';
-import { briefDuration, shortTs } from '../../format.ts';
+import { briefDuration } from '../../format.ts';
 import { marked } from '../../marked.ts';
 
 const describeAppend = ({ index, entries, commit }: RaftMessageContent) =>
@@ -77,7 +78,7 @@ export const arrow: Strings['arrow'] = {
 };
 
 export const ownWrite: Strings['ownWrite'] = {
-  answered: (ts) => `写入成功，时间戳为 ${shortTs(ts)}。`,
+  answered: (ts) => `写入成功，时间戳为 ${formatShortTs(ts)}。`,
   copied: (us) => `${briefDuration(us)} 后同步到下游。`,
   stampedAgain: '重新获得时间戳',
   waits: (cause) => `等待中：${cause}`,

@@ -173,7 +173,6 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     label: '时钟',
     names: { 'batch-tso': '由 PD 分配时间戳', hlc: 'HLC：混合逻辑时钟' },
     short: { 'batch-tso': 'TSO 缓存', hlc: 'HLC' },
-    reading: (physical, logical) => `${physical}，逻辑 ${logical}`,
     cached: (count) => `缓存 ${grouped(count)}`,
     flushing: '正在清空',
     flushed: '已清空',

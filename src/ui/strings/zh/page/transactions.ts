@@ -9,7 +9,6 @@ const formatAccounts = (first: number, rows: number) =>
 export const transactions: Strings['txn'] = {
   spoken: (name) => `事务 ${name}`,
   quoted: (name) => `“${name}”`,
-  account: (account) => `账户 ${account}`,
   rows: (rows) => `${formatCount(rows)} 行`,
   size: (rows, size) => `${formatCount(rows)} 行，${bytes(size)}`,
   transfer: (from, to) => `转账 ${from}→${to}`,

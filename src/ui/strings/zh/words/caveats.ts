@@ -7,10 +7,10 @@ export const caveatsZh: TranslationsFor<CaveatSentences> = {
   'damage.disaster': (lost, torn) => `下游缺少 ${lost} 个已确认的事务，另有 ${torn} 个不完整`,
   'damage.unrecovered': (lost, torn, why) =>
     `下游缺少 ${lost} 个已确认的事务，另有 ${torn} 个不完整；恢复已放弃：${why}`,
-  'damage.entries-forgotten': (process, entries) =>
-    `${process} 发生 panic：其磁盘丢失了 ${entries} 条已确认的日志`,
-  'damage.changes-forgotten': (changefeed, server, changes, keys) =>
-    `${server} 的磁盘丢失了 changefeed ${changefeed} 已送达的 ${changes} 个变更（${keys}）`,
+  'damage.entries-forgotten': (process, entries) => (n) =>
+    `${n.process(process)} 发生 panic：其磁盘丢失了 ${entries} 条已确认的日志`,
+  'damage.changes-forgotten': (changefeed, server, changes, keys) => (n) =>
+    `${n.process(server)} 的磁盘丢失了 changefeed ${changefeed} 已送达的 ${changes} 个变更（${keys}）`,
   'damage.not-backed-up': (writes, keys) => `恢复的备份缺少 ${writes} 次在备份开始后才生效的写入（${keys}）`,
   'damage.left-behind': (count, keys) =>
     `下游集群有 ${count} 个 key 落后（${keys}）：被跳过的变更不会再由任何 changefeed 送达`,

@@ -1,4 +1,4 @@
-import { formatTs, TS_ZERO } from '../../../../model/ts.ts';
+import { TS_ZERO } from '../../../../model/ts.ts';
 import type { ClientSentences } from '../../../../model/words/clients.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 import type { ReadMethod } from '../../../../model/reads.ts';
@@ -40,11 +40,11 @@ export const clientsZh: TranslationsFor<ClientSentences> = {
   'failure.stale-command': 'StaleCommand：apply 之前 leader 已变更',
   'failure.proposal-dropped': 'ProposalDropped：leader 正在移交',
   'failure.max-ts-not-synced': 'MaxTimestampNotSynced：新 leader 尚未刷新时间戳',
-  'failure.gc-too-early': (safePoint) =>
-    `错误 9006：GC life time 短于事务时长，safe point 是 ${formatTs(safePoint)}`,
+  'failure.gc-too-early': (safePoint) => (n) =>
+    `错误 9006：GC life time 短于事务时长，safe point 是 ${n.ts(safePoint)}`,
   'failure.read-index-not-ready': 'ReadIndexNotReady：Region 正在合并',
-  'failure.data-is-not-ready': (safeTs) =>
-    `DataIsNotReady：${safeTs === TS_ZERO ? '还没有 safe ts' : `safe ts 只到 ${formatTs(safeTs)}`}`,
+  'failure.data-is-not-ready': (safeTs) => (n) =>
+    `DataIsNotReady：${safeTs === TS_ZERO ? '还没有 safe ts' : `safe ts 只到 ${n.ts(safeTs)}`}`,
   'failure.safe-point-unknown': 'PD 超时：时间戳可能已低于 GC safe point',
   'failure.no-such-store': (store) => `StoreNotMatch：没有 store ${store}`,
   'failure.key-too-large': (bytes, max) =>
@@ -59,21 +59,19 @@ export const clientsZh: TranslationsFor<ClientSentences> = {
   'busy.no-timestamps': (why) => `TsoBatchUsedUp：${why}`,
   'busy.clock-not-set': '时钟尚未初始化',
 
-  'answer.written': (ts) => `成功，版本 ${formatTs(ts)}`,
-  'answer.read': (value, ts) => `${JSON.stringify(value)}，版本 ${formatTs(ts)}`,
-  'answer.not-found': (ts) => (ts === TS_ZERO ? '未找到' : `未找到：已删除或已过期，版本 ${formatTs(ts)}`),
-  'answer.served': (value, readTs, store, way) =>
-    `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${READ_METHODS_ZH[way]}）`,
-  'answer.swapped': (ts) => `已交换，版本 ${formatTs(ts)}`,
+  'answer.written': (ts) => (n) => `成功，版本 ${n.ts(ts)}`,
+  'answer.read': (value, ts) => (n) => `${JSON.stringify(value)}，版本 ${n.ts(ts)}`,
+  'answer.not-found': (ts) => (n) => (ts === TS_ZERO ? '未找到' : `未找到：已删除或已过期，版本 ${n.ts(ts)}`),
+  'answer.served': (value, readTs, store, way) => (n) =>
+    `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${n.ts(readTs)}，来自 store ${store}（${READ_METHODS_ZH[way]}）`,
+  'answer.swapped': (ts) => (n) => `已交换，版本 ${n.ts(ts)}`,
   'answer.not-swapped': (value) => `未交换：当前值是 ${value === null ? '空' : JSON.stringify(value)}`,
-  'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
+  'answer.txn-begun': (startTs) => (n) => `在 ${n.ts(startTs)} 开始`,
   'answer.txn-updated': (rows) => `成功，${rows} 行`,
   'answer.txn-not-moved': (balance) =>
     `没有转账：${balance === null ? '有账户尚未开立' : `付款方只有 ${balance}`}`,
-  'answer.txn-committed': (commitTs, protocol) =>
-    protocol === null
-      ? '成功，无需写入'
-      : `已在 ${formatTs(commitTs)} 提交（${COMMIT_PROTOCOLS_ZH[protocol]}）`,
+  'answer.txn-committed': (commitTs, protocol) => (n) =>
+    protocol === null ? '成功，无需写入' : `已在 ${n.ts(commitTs)} 提交（${COMMIT_PROTOCOLS_ZH[protocol]}）`,
   'answer.txn-rolled-back': '已回滚',
   'answer.txn-failed': (error) => `${error}：事务已回滚`,
   'answer.txn-skipped': (txn) => `已跳过：事务 ${txn} 已经结束`,
@@ -85,8 +83,8 @@ export const clientsZh: TranslationsFor<ClientSentences> = {
   'answer.some-unknown': (done, keys, error) => `${keys} 个 key 中已完成 ${done} 个；其余结果未知：${error}`,
   'answer.scanned': (keys, regions, found, more) =>
     `${keys} 个 key，${regions} 个 Region${found.length === 0 ? '' : `：${listed(found, more)}`}`,
-  'row.version': (key, value, ts) =>
-    `${key}：${value === null ? '未找到' : `${JSON.stringify(value)}，版本 ${formatTs(ts)}`}`,
+  'row.version': (key, value, ts) => (n) =>
+    `${key}：${value === null ? '未找到' : `${JSON.stringify(value)}，版本 ${n.ts(ts)}`}`,
   'row.pair': (key, value) => `${key}：${JSON.stringify(value)}`,
   'row.key': (key) => key,
 

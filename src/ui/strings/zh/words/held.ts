@@ -1,5 +1,4 @@
 import { formatDuration } from '../../../../model/time.ts';
-import { formatTs } from '../../../../model/ts.ts';
 import type { ResolvedTsHoldSentences } from '../../../../model/words/held.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
@@ -19,10 +18,10 @@ export const heldBackReasonsZh: TranslationsFor<ResolvedTsHoldSentences> = {
     `store ${store} 上 Region ${region} 中 key "${key}" 的内存锁，已持有 ${formatDuration(sinceUs)}`,
   'held.unapplied-write': (key, region, store, sinceUs) =>
     `store ${store} 上 Region ${region} 中 key "${key}" 的写入，${formatDuration(sinceUs)} 后仍未 apply`,
-  'held.transaction-lock': (startTs, key, sinceUs) =>
-    `"${key}" 上 start ts 为 ${formatTs(startTs)} 的事务锁，已持续 ${formatDuration(sinceUs)}`,
-  'held.feed-congested': (messages, capture, stillUs) =>
-    `sink 拥塞：${messages} 条消息等待 ${capture} 接收${unchanged(stillUs)}`,
+  'held.transaction-lock': (startTs, key, sinceUs) => (n) =>
+    `"${key}" 上 start ts 为 ${n.ts(startTs)} 的事务锁，已持续 ${formatDuration(sinceUs)}`,
+  'held.feed-congested': (messages, capture, stillUs) => (n) =>
+    `sink 拥塞：${messages} 条消息等待 ${n.process(capture)} 接收${unchanged(stillUs)}`,
   'held.endpoint-busy': (tasks, stillUs) =>
     `endpoint：该 Region 有 ${tasks} 个任务在等待${unchanged(stillUs)}`,
 
@@ -32,21 +31,22 @@ export const heldBackReasonsZh: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.no-span': '尚无 span 信息',
   'held.span': (span) => `span ${span}`,
   'held.on-no-capture': '未分配到任何 capture',
-  'held.capture': (capture) => capture,
-  'held.capture-gone': (capture) => `${capture} 已退出，其写入可能还在途中`,
-  'held.capture-silent': (capture, sinceUs) => `${capture} 已 ${formatDuration(sinceUs)} 没有上报`,
+  'held.capture': (capture) => (n) => n.process(capture),
+  'held.capture-gone': (capture) => (n) => `${n.process(capture)} 已退出，其写入可能还在途中`,
+  'held.capture-silent': (capture, sinceUs) => (n) =>
+    `${n.process(capture)} 已 ${formatDuration(sinceUs)} 没有上报`,
   'held.table-preparing': '准备中',
   'held.table-prepared': '已准备好，尚未提升',
   'held.table-stopping': (rows) => `正在停止，还有 ${rows} 行正在发往下游`,
   'held.table-without-sink': (state) => `状态为 ${state}`,
   'held.rows-not-acknowledged': (rows) => `sink：${rows} 行下游尚未确认`,
-  'held.redo': (durableTs) => `redo log 只到 ${formatTs(durableTs)}：更晚的内容不得发往下游`,
-  'held.syncpoint': (primaryTs) =>
-    `${formatTs(primaryTs)} 的 syncpoint：记录完成之前，更晚的内容不得发往下游`,
-  'held.ddl-jobs': (resolvedTs) =>
-    `DDL job 表的 resolved ts 只推进到 ${formatTs(resolvedTs)}：之后可能还有未知的 DDL，所有表都不能越过该位置`,
-  'held.ddl-waits': (verb, table, ts) =>
-    `${table} 上的 ${verb}：owner 正在保存位于 ${formatTs(ts)} 的 barrier`,
+  'held.redo': (durableTs) => (n) => `redo log 只到 ${n.ts(durableTs)}：更晚的内容不得发往下游`,
+  'held.syncpoint': (primaryTs) => (n) =>
+    `${n.ts(primaryTs)} 的 syncpoint：记录完成之前，更晚的内容不得发往下游`,
+  'held.ddl-jobs': (resolvedTs) => (n) =>
+    `DDL job 表的 resolved ts 只推进到 ${n.ts(resolvedTs)}：之后可能还有未知的 DDL，所有表都不能越过该位置`,
+  'held.ddl-waits': (verb, table, ts) => (n) =>
+    `${table} 上的 ${verb}：owner 正在保存位于 ${n.ts(ts)} 的 barrier`,
   'held.ddl-redo': (verb, table) =>
     `${table} 上的 ${verb}：需等待该 DDL 写入 redo log，且 redo log 的 checkpoint 推进到该位置`,
   'held.ddl-running': (verb, table, sinceUs) =>
@@ -56,8 +56,10 @@ export const heldBackReasonsZh: TranslationsFor<ResolvedTsHoldSentences> = {
   'held.ddl-error': (verb, table, error) => `${table} 上的 ${verb}，出错后正在重试：${error}`,
   'held.sink-rebuilt': (error) => `sink：出错后正在重试：${error}`,
   'held.rows-wait-for-tick': (rows) => `sink：${rows} 行等待下一个 tick`,
-  'held.oldest-region': (region, process) => `${process} 上的 Region ${region} 的 resolved ts 最旧`,
-  'held.region-not-initialized': (region, process) => `${process} 上的 Region ${region} 尚未初始化`,
+  'held.oldest-region': (region, process) => (n) =>
+    `${n.process(process)} 上的 Region ${region} 的 resolved ts 最旧`,
+  'held.region-not-initialized': (region, process) => (n) =>
+    `${n.process(process)} 上的 Region ${region} 尚未初始化`,
   'held.subscribed': (agoUs) => `${formatDuration(agoUs)} 前订阅`,
   'held.region-waits-for-range': (region) => `Region ${region} 等待 key 范围释放`,
   'held.asks-pd-for-regions': '正在向 PD 查询 Region',

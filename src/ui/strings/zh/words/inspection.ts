@@ -242,6 +242,13 @@ const range = (from: number, to: number): string => (from === to ? `${from}` : `
 export const inspectionZh: typeof inspectionWords = {
   'inspect.label': (id) => LABELS[id],
   'inspect.verbatim': (text) => text,
+  'inspect.ts': (ts) => (n) => n.ts(ts),
+  'inspect.ts-and-age': (ts, age) => (n) => `${n.ts(ts)}（${age}）`,
+  'inspect.process-name': (process) => (n) => n.process(process),
+  'inspect.zone-name': (zone) => (n) => n.bareZone(zone),
+  'inspect.peer-name': (peer) => (n) => n.peer(peer),
+  'inspect.route': (from, to) => (n) => `${n.process(from)} → ${n.process(to)}`,
+  'inspect.transaction': (name) => `事务 ${name}`,
   'inspect.when-stopped': (group) => `${group}（停止时）`,
   'inspect.process': (kind, cluster, health) => {
     const clusterName = cluster === 'upstream' ? '上游集群' : '下游集群';
@@ -262,8 +269,8 @@ export const inspectionZh: typeof inspectionWords = {
   'inspect.clock-offset': (time, isAhead) => `${isAhead ? '快' : '慢'} ${time}`,
   'inspect.part-of': (part, all) => `${part} 个，共 ${all} 个`,
   'inspect.changefeed': (state, spans) => `${state}，${spans} 个 span`,
-  'inspect.span': (state, capture, ts) =>
-    `${capture === null ? '' : `${capture} 上 `}${state}，checkpoint ${ts}`,
+  'inspect.span': (state, capture, ts) => (n) =>
+    `${capture === null ? '' : `${n.process(capture)} 上 `}${state}，checkpoint ${ts}`,
   'inspect.bytes': (count) => `${count} 字节`,
   'inspect.item': (seq) => `第 ${seq} 项`,
   'inspect.value-at': (value, ts) => `${value}，时间戳 ${ts}`,
@@ -279,7 +286,7 @@ export const inspectionZh: typeof inspectionWords = {
   'inspect.peer-on': (peer, store) => `store ${store} 上的 peer ${peer}`,
   'inspect.role': (role, member) => `${role}，${member}`,
   'inspect.lock': (ts, age) => `${ts}，已持有 ${age}`,
-  'inspect.vote': (peer, term) => `任期 ${term} ${peer === 0 ? '未投票' : `投给 peer ${peer}`}`,
+  'inspect.vote': (peer, term) => (n) => `任期 ${term} ${peer === 0 ? '未投票' : `投给 ${n.peer(peer)}`}`,
   'inspect.votes': (granted, rejected, needed) => `${needed} 票中 ${granted} 票赞成，${rejected} 票反对`,
   'inspect.progress': (match, next, state, inflight, paused, snapshot, active) =>
     `match ${match}，next ${next}，${state}，在途 ${inflight}，${paused ? '暂停，' : ''}` +

@@ -42,8 +42,8 @@ export const operatorsZh: TranslationsFor<OperatorSentences & CancelReasonSenten
     `按放置规则把 Region ${region} 的 leader 从 store ${from} 迁移到 store ${to}`,
   'operator.add-missing-replica': (region, store) => `在 store ${store} 上补齐 Region ${region} 缺少的副本`,
   'operator.remove-extra-replica': (region, store) => `移除 Region ${region} 在 store ${store} 上多余的副本`,
-  'operator.isolate-replica': (region, from, fromZone, to, toZone) =>
-    `把 Region ${region} 的副本从 store ${from}（${fromZone}）迁移到 store ${to}（${toZone}），以提高隔离级别`,
+  'operator.isolate-replica': (region, from, fromZone, to, toZone) => (n) =>
+    `把 Region ${region} 的副本从 store ${from}（${n.bareZone(fromZone)}）迁移到 store ${to}（${n.bareZone(toZone)}），以提高隔离级别`,
   'operator.demote-voter': (region, store) =>
     `按放置规则把 Region ${region} 在 store ${store} 上的 voter 降为 learner`,
   'operator.make-room': (region, from, to, rule) =>

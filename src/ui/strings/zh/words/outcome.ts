@@ -1,12 +1,15 @@
+import { RAW_IDS } from '../../../../model/names.ts';
 import { formatCount, kilobytes, formatRoundedMs } from '../../../../model/words/amounts.ts';
 import { countOfRegions } from '../../../../model/words/outcome.ts';
 import type { RegionIdsOrCount, OutcomeSentences } from '../../../../model/words/outcome.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
-export const regionsNamedZh = (regions: RegionIdsOrCount) =>
+export const regionsNamedZh = (regions: RegionIdsOrCount, names = RAW_IDS) =>
   typeof regions === 'number' || regions.length > 4
     ? `${formatCount(countOfRegions(regions))} 个 Region`
-    : `Region ${regions.join('、')}`;
+    : regions.length === 1
+      ? regions.map(names.region).join()
+      : `Region ${regions.join('、')}`;
 
 export const outcomeZh: TranslationsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
@@ -40,8 +43,8 @@ export const outcomeZh: TranslationsFor<OutcomeSentences> = {
     `${regionsNamedZh(first)} 已有 ${formatRoundedMs(ms)} 没有写入返回，${regionsNamedZh(second)} 已有 ${formatRoundedMs(otherMs)}。`,
   'outcome.gap-open': (regions, ms) =>
     `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}服务仍未恢复，最长已中断 ${formatRoundedMs(ms)}。`,
-  'outcome.locked': (key, ms, isOver) =>
-    `有写入${isOver ? '曾' : '已'}等待“${key}”上的锁 ${formatRoundedMs(ms)}。`,
+  'outcome.locked': (key, ms, isOver) => (n) =>
+    `有写入${isOver ? '曾' : '已'}等待${n.key(key)}上的锁 ${formatRoundedMs(ms)}。`,
   'outcome.gap-over': (regions, ms) =>
     `${countOfRegions(regions) === 0 ? '写入' : `${regionsNamedZh(regions)} `}服务曾中断，最长 ${formatRoundedMs(ms)}。`,
   'outcome.client-stopped': (ms) => `一个客户端已停止 ${formatRoundedMs(ms)}，不再发送请求。`,

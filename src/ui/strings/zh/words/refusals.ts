@@ -1,3 +1,4 @@
+import { namesInList } from '../../../../model/names.ts';
 import { formatTimeToMs } from '../../../../model/time.ts';
 import type { ExpectationSentences, RefusalSentences } from '../../../../model/words/refusals.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
@@ -11,25 +12,26 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.zones-left': (most) => `一次运行最多支持 ${most} 个可用区`,
   'no.labels': (text) =>
     `标签格式应如 host=h7,engine=tiflash，不能重复，也不能包含 zone，实际为 ${JSON.stringify(text)}`,
-  'no.leader-zone-change': (zone, where) =>
+  'no.leader-zone-change': (zone, where) => (n) =>
     where === 'any'
-      ? `没有为 ${zone} 添加过 leader 规则`
-      : `leader 已被限制在 ${zone} ${where === 'in' ? '之内' : '之外'}`,
-  'no.store-for-rule': (zone, rule) =>
-    `${zone} 没有可放置 voter 的 store，PD 拒绝：rule '${rule}' from rule group 'pd' can not match any store`,
-  'no.voter-in-rules': (zone) =>
-    `${zone} 之外没有可当 leader 的副本，PD 拒绝：needs at least one leader or voter`,
+      ? `没有为 ${n.bareZone(zone)} 添加过 leader 规则`
+      : `leader 已被限制在 ${n.bareZone(zone)} ${where === 'in' ? '之内' : '之外'}`,
+  'no.store-for-rule': (zone, rule) => (n) =>
+    `${n.bareZone(zone)} 没有可放置 voter 的 store，PD 拒绝：rule '${rule}' from rule group 'pd' can not match any store`,
+  'no.voter-in-rules': (zone) => (n) =>
+    `${n.bareZone(zone)} 之外没有可当 leader 的副本，PD 拒绝：needs at least one leader or voter`,
   'no.default-rule': 'max-replicas 设置的是放置规则 pd/default 的副本数，但该规则不存在或未对所有 key 生效',
   'no.voter-on-tiflash': (store) => `store ${store} 是 TiFlash 节点，只能放置 learner`,
   'no.zone': (zone, all) => `可用区 ${JSON.stringify(zone)} 不存在，可选的有 ${all}`,
-  'no.process-health': (process, health) => `${process} ${HEALTH[health] ?? health}`,
-  'no.process-already': (process, health) => `${process} ${HEALTH[health] ?? health}`,
-  'no.process-stopping': (process) => `${process} 已在关闭中`,
-  'no.graceful-shutdown': (process) => `这里只有 capture、store 和 PD 成员能优雅关闭，请直接终止 ${process}`,
-  'no.process-runs': (process) => `${process} 正在运行`,
-  'no.process-not-paused': (process) => `${process} 未暂停`,
-  'no.zone-all-down': (zone) => `可用区 ${zone} 中没有运行中的进程`,
-  'no.zone-none-down': (zone) => `可用区 ${zone} 中没有宕机的进程`,
+  'no.process-health': (process, health) => (n) => `${n.process(process)} ${HEALTH[health] ?? health}`,
+  'no.process-already': (process, health) => (n) => `${n.process(process)} ${HEALTH[health] ?? health}`,
+  'no.process-stopping': (process) => (n) => `${n.process(process)} 已在关闭中`,
+  'no.graceful-shutdown': (process) => (n) =>
+    `这里只有 capture、store 和 PD 成员能优雅关闭，请直接终止 ${n.process(process)}`,
+  'no.process-runs': (process) => (n) => `${n.process(process)} 正在运行`,
+  'no.process-not-paused': (process) => (n) => `${n.process(process)} 未暂停`,
+  'no.zone-all-down': (zone) => (n) => `${n.zone(zone)} 中没有运行中的进程`,
+  'no.zone-none-down': (zone) => (n) => `${n.zone(zone)} 中没有宕机的进程`,
 
   'no.but-one-of': (reason, all) => `${reason}；可用的有 ${all}`,
   'no.region': (region) => `Region ${region} 不存在`,
@@ -39,8 +41,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.adjacent-regions': (region, target) => `Region ${region} 与 ${target} 不相邻`,
   'no.learners': (region) => `Region ${region} 带有 learner，不能合并`,
   'no.leader': (region) => `PD 尚未收到 Region ${region} 的 leader 心跳`,
-  'no.leader-running': (region, process, health) =>
-    `Region ${region} 没有 leader：${process} ${HEALTH[health] ?? health}`,
+  'no.leader-running': (region, process, health) => (n) =>
+    `Region ${region} 没有 leader：${n.process(process)} ${HEALTH[health] ?? health}`,
   'no.key-in-region': (key, region, startKey, endKey) =>
     `key ${JSON.stringify(key)} 不能用来分裂 Region ${region}：应大于 ${startKey} 且小于 ${endKey}`,
   'no.peer': (region, store) => `Region ${region} 在 store ${store} 上没有副本`,
@@ -51,25 +53,25 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.voter-left': (region, store) => `store ${store} 上的副本是 Region ${region} 的最后一个 voter`,
   'no.stable-peers': (region) => `Region ${region} 正在变更成员，处于 Joint Consensus 状态`,
   'no.joint-state': (region) => `Region ${region} 未处于 Joint Consensus 状态`,
-  'no.label-change': (store, zone) => `store ${store} 的 zone 标签已是 ${zone}`,
+  'no.label-change': (store, zone) => (n) => `store ${store} 的 zone 标签已是 ${n.bareZone(zone)}`,
   'no.store': (store) => `上游集群中不存在 store ${store}`,
   'no.store-gone': (store) => `store ${store} 已永久下线，状态为 Tombstone`,
   'no.store-stays': (store, state) => `store ${store} 已处于 ${state} 状态`,
   'no.store-leaves': (store) => `store ${store} 未处于下线过程中`,
   'no.stores-left': (store, left, replicas) =>
     `下线 store ${store} 后只剩 ${left} 个 store，无法放置 ${replicas} 个副本，请先扩容`,
-  'no.free-address': (holder) =>
-    `duplicated store address：该地址正被 ${holder} 使用，待其变为 Tombstone 后才能复用`,
-  'no.address-in-zone': (store, zone) => `store ${store} 所在的机器位于可用区 ${zone}`,
+  'no.free-address': (holder) => (n) =>
+    `duplicated store address：该地址正被 ${n.process(holder)} 使用，待其变为 Tombstone 后才能复用`,
+  'no.address-in-zone': (store, zone) => (n) => `store ${store} 所在的机器位于${n.zone(zone)}`,
   'no.more-changefeeds': (max) => `一次运行最多同时支持 ${max} 个 changefeed`,
   'no.more-captures': (max) => `一次运行最多支持 ${max} 个 capture`,
   'no.store-ids-left': (max) => `上游集群的 store 数量（含已下线的）已达上限 ${max}`,
   'no.eviction': (store) => `当前没有针对 store ${store} 的 leader 驱逐调度`,
   'no.eviction-twice': (store) => `已有针对 store ${store} 的 leader 驱逐调度`,
-  'no.upstream': (process) => `上游集群已损毁，${process} 不再可用`,
+  'no.upstream': (process) => (n) => `上游集群已损毁，${n.process(process)} 不再可用`,
   'no.disaster': '上游集群尚未发生灾难，请先执行 disaster',
   'no.disaster-twice': '上游集群已经损毁',
-  'no.recovery-while-written': (writer) => `${writer} 可能仍在写入下游集群，请先将其停止`,
+  'no.recovery-while-written': (writer) => (n) => `${n.process(writer)} 可能仍在写入下游集群，请先将其停止`,
   'no.redo-elsewhere': 'redo log 和 syncpoint 只适用于所属 changefeed 写入的下游',
   'no.redo-unpaused': (changefeed) => `${changefeed} 未暂停，请先暂停或执行 disaster`,
   'no.redo-meta': (storage) => `ErrRedoMetaFileNotFound：${storage} 中没有 redo log 的 meta 文件`,
@@ -85,7 +87,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.switchover-readers': '读客户端不能切换到下游集群',
   'no.switchover-txn': '仍有命名事务未结束，请先提交或回滚',
   'no.bank': '命名事务需要操作账户，但此场景没有 bank 负载',
-  'no.txn-client': (process, all) => `${process} 不是 bank 负载所在集群的客户端，可选的有 ${all}`,
+  'no.txn-client': (process, all) => (n) =>
+    `${n.process(process)} 不是 bank 负载所在集群的客户端，可选的有 ${all}`,
   'no.txn': (txn) => `事务 ${txn} 尚未开始，请先执行 txnBegin txn=${txn}`,
   'no.txn-name': (txn) => `事务名 ${txn} 已被使用，请换一个名称`,
   'no.txn-ended': (txn) => `已对事务 ${txn} 发起提交或回滚`,
@@ -99,8 +102,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.after-switchover': '主备切换开始后，上游集群已成为备集群，不能执行此操作',
   'no.both-directions': '主备切换后只能运行反向的 changefeed；未开启 BDR 模式时，双向复制会导致变更循环同步',
   'no.in-bdr-mode': 'BDR 模式下，两个集群之间固定有两个 changefeed，可以暂停和恢复，但不能修改',
-  'no.second-tool': (tool) => `${tool} 仍在运行，同一时刻只能执行一个备份或恢复任务`,
-  'no.tool-again': (tool) => `${tool} 已被之后的任务取代，请重新执行相应的命令`,
+  'no.second-tool': (tool) => (n) => `${n.process(tool)} 仍在运行，同一时刻只能执行一个备份或恢复任务`,
+  'no.tool-again': (tool) => (n) => `${n.process(tool)} 已被之后的任务取代，请重新执行相应的命令`,
   'no.raw-range': (key) => `应为 RawKV 的 key，实际为表记录 ${key}`,
   'no.restore-under-feed': (changefeed) =>
     `${changefeed} 会写入下游集群，此时恢复备份会用旧值覆盖已同步的新值`,
@@ -112,8 +115,9 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.target-before-start': 'ErrTargetTsBeforeStartTs：changefeed 的结束时间早于开始时间',
   'no.redo': '没有 changefeed 开启 redo log，请为 changefeed 设置 redo',
   'no.syncpoints': '没有 changefeed 开启 syncpoint，请为 changefeed 设置 syncpointIntervalUs',
-  'no.disk': (process) => `${process} 的磁盘已丢失，请新增一个 store，再下线该 store`,
-  'no.store-given-up': (process) => `${process} 已被判定为永久故障，状态为 Tombstone，PD 不允许其再次启动`,
+  'no.disk': (process) => (n) => `${n.process(process)} 的磁盘已丢失，请新增一个 store，再下线该 store`,
+  'no.store-given-up': (process) => (n) =>
+    `${n.process(process)} 已被判定为永久故障，状态为 Tombstone，PD 不允许其再次启动`,
   'no.recovery-twice': 'Unsafe Recovery 正在进行',
   'no.store-failed': (store) => `PD 仍能收到 store ${store} 的心跳，该 store 没有故障`,
   'no.stores-named': '请指定 store，例如 stores=2,3',
@@ -136,8 +140,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.other-capture': '没有其他 capture',
   'no.owner': 'capture 集群没有 owner',
   'no.drain-state': (id, state) => `TiCDC 只排空 normal 状态的 changefeed，而 ${id} 处于 ${state} 状态`,
-  'no.drain-owner': (process) => `TiCDC 不能排空 owner，请先让 ${process} 放弃 owner 身份`,
-  'no.capture-drained': (process) => `${process} 已排空，重启之前不再接收 span`,
+  'no.drain-owner': (process) => (n) => `TiCDC 不能排空 owner，请先让 ${n.process(process)} 放弃 owner 身份`,
+  'no.capture-drained': (process) => (n) => `${n.process(process)} 已排空，重启之前不再接收 span`,
   'no.spans-in-state': (changefeed, state) => `${changefeed} 处于 ${state} 状态，没有 span`,
   'no.done-by-owner': 'owner 尚未完成该操作',
   'no.saved-by-etcd': '尚未保存到 etcd',
@@ -146,8 +150,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.rolling-end': '仍有 store 尚未重启',
   'no.operator-kept': 'PD 的原 leader 失效，operator 随之丢失',
   'no.schema-to-copy': '有 DDL 正在执行，暂时无法将表复制到下游',
-  'no.answer-yet': (process) => `${process} 尚未收到响应`,
-  'no.answer-before-crash': (process) => `${process} 在收到响应之前宕机，结果未知`,
+  'no.answer-yet': (process) => (n) => `${n.process(process)} 尚未收到响应`,
+  'no.answer-before-crash': (process) => (n) => `${n.process(process)} 在收到响应之前宕机，结果未知`,
   'no.sink': (problem) => problem,
   'no.downstream': '没有可作为同步目标的下游集群',
   'no.changefeed': (changefeed) => `changefeed ${JSON.stringify(changefeed)} 不存在`,
@@ -173,7 +177,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
   'no.accounts-needed': 'bank 负载依赖表 bank.accounts 及其数据和原有的列',
   'no.last-column': (table) => `${table} 必须至少保留一个非主键列`,
   'no.more-ids': '一次运行最多支持 995 张表，每张表最多 250 列',
-  'no.sink-unreachable': (server) => `无法连接 ${server}，而 TiCDC 在创建或更新 changefeed 前会先连接下游`,
+  'no.sink-unreachable': (server) => (n) =>
+    `无法连接 ${n.process(server)}，而 TiCDC 在创建或更新 changefeed 前会先连接下游`,
   'no.sink-workers': (changefeed) => `${changefeed} 的 sink 没有 worker-count；应为 mysql:// 或 tidb:// sink`,
   'no.whole-tables': (changefeed) => `${changefeed} 的 sink 只支持整表同步，不能把表拆分为多个 span`,
   'no.second-region': (changefeed) => `${changefeed} 的范围内没有可用于拆分的 Region 边界`,
@@ -182,7 +187,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
 
   'no.message': (message) => `消息 ${message} 当前不在传输中`,
   'no.message-arrives': (message) => `消息 ${message} 本就无法送达`,
-  'no.message-sender': (from) => `${from} 已宕机，其连接会在这条消息之后关闭`,
+  'no.message-sender': (from) => (n) => `${n.process(from)} 已宕机，其连接会在这条消息之后关闭`,
   'no.message-twice': (label) => `${label} 所在的流不会重复投递消息，只有 Raft 消息可以重复`,
 
   'no.endless-load': '有负载不会结束，运行无法进入稳定状态，请为该负载设置 endAtUs',
@@ -199,15 +204,19 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
     `无法在 ${formatTimeToMs(at)} 执行 ${action}：运行的时间范围是 0 到 ${formatTimeToMs(untilUs)}`,
 
   'no.fault': (id) => `故障 ${JSON.stringify(id)} 当前未生效`,
-  'no.link-to-itself': (process) => `链路两端都是 ${process}，应为两个不同的进程`,
-  'no.talk': (from, to, through) =>
-    `${from} 与 ${to} 只通过 ${through} 通信，请改用 ${from} 与 ${through} 之间的链路`,
-  'no.disk-of': (process, all) => `${process} 没有自己的磁盘，可选的有 ${all}`,
-  'no.store-fault': (process, all) => `此故障仅适用于 store，而 ${process} 不是 store，可选的有 ${all}`,
-  'no.target-fault': (process, all) =>
-    `此故障仅适用于 changefeed 下游的数据库、消息队列或 bucket，不适用于 ${process}；${all === '' ? '此集群没有这类下游' : `可选的有 ${all}`}`,
-  'no.target-error': (process, error, all) => `${process} 不会返回错误 ${error}，可选的有 ${all}`,
-  'no.target-metadata': (process) => `${process} 是数据库，不接收元数据，应为 on=all、rows 或 schema-changes`,
+  'no.link-to-itself': (process) => (n) => `链路两端都是 ${n.process(process)}，应为两个不同的进程`,
+  'no.talk': (from, to, through) => (n) =>
+    `${n.process(from)} 与 ${n.process(to)} 只通过 ${n.process(through)} 通信，请改用 ${n.process(from)} 与 ${n.process(through)} 之间的链路`,
+  'no.disk-of': (process, all) => (n) =>
+    `${n.process(process)} 没有自己的磁盘，可选的有 ${namesInList(all, n).join(', ')}`,
+  'no.store-fault': (process, all) => (n) =>
+    `此故障仅适用于 store，而 ${n.process(process)} 不是 store，可选的有 ${namesInList(all, n).join(', ')}`,
+  'no.target-fault': (process, all) => (n) =>
+    `此故障仅适用于 changefeed 下游的数据库、消息队列或 bucket，不适用于 ${n.process(process)}；${all === '' ? '此集群没有这类下游' : `可选的有 ${namesInList(all, n).join(', ')}`}`,
+  'no.target-error': (process, error, all) => (n) =>
+    `${n.process(process)} 不会返回错误 ${error}，可选的有 ${all}`,
+  'no.target-metadata': (process) => (n) =>
+    `${n.process(process)} 是数据库，不接收元数据，应为 on=all、rows 或 schema-changes`,
   'no.faults': (reason) =>
     `${reason}，也没有其他生效的故障；请先注入一个，例如 fault id=f1 fault=slow-disk process=store-1`,
   'no.fault-twice': (id) => `故障 ${JSON.stringify(id)} 已经生效，请先恢复该故障或使用其他 ID`,

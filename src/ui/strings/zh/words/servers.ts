@@ -1,5 +1,4 @@
 import { formatDuration } from '../../../../model/time.ts';
-import { formatTs } from '../../../../model/ts.ts';
 import type { ServerSentences } from '../../../../model/words/servers.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
@@ -46,20 +45,20 @@ export const serversZh: TranslationsFor<ServerSentences> = {
   'feed.set-by-operator': (state) => `由运维人员设为 ${state}`,
   'feed.resumed-by-operator': '由运维人员恢复',
   'feed.updated': '由运维人员更改',
-  'feed.target-reached': (targetTs) => `checkpoint 已到达 ${formatTs(targetTs)}`,
-  'feed.replicated-twice': (span, capture, other) =>
-    `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 同步`,
-  'feed.sink-failed': (capture, error) => `${capture} 上的 sink 已停止重试：${error}`,
+  'feed.target-reached': (targetTs) => (n) => `checkpoint 已到达 ${n.ts(targetTs)}`,
+  'feed.replicated-twice': (span, capture, other) => (n) =>
+    `${span} 同时由 ${capture === null ? '无 capture' : n.process(capture)} 和 ${n.process(other)} 同步`,
+  'feed.sink-failed': (capture, error) => (n) => `${n.process(capture)} 上的 sink 已停止重试：${error}`,
   'feed.ddl-failed': (verb, table, error) => `${table} 上的 ${verb} 在下游失败：${error}`,
   'feed.watermark-failed': (error) => `写入 watermark 失败：${error}`,
-  'feed.renamed-in': (from, to, ts) =>
-    `ErrSyncRenameTableFailed：${from} 在 ${formatTs(ts)} 被改名为 ${to}，而过滤规则只包含新表名；请加入旧表名后恢复同步`,
-  'feed.renamed-twice': (table, ts) =>
-    `ErrHandleDDLFailed：${formatTs(ts)} 的语句把 ${table} 改名了两次（ErrSnapshotTableNotFound）；请用多条语句交换表名`,
-  'feed.start-collected': (startTs, safePoint) =>
-    `ErrStartTsBeforeGC：起始 ts ${formatTs(startTs)} 不高于 GC safe point ${formatTs(safePoint)}`,
-  'feed.checkpoint-collected': (checkpoint, safePoint) =>
-    `ErrSnapshotLostByGC：checkpoint ${formatTs(checkpoint)} 不高于 GC safe point ${formatTs(safePoint)}`,
+  'feed.renamed-in': (from, to, ts) => (n) =>
+    `ErrSyncRenameTableFailed：${from} 在 ${n.ts(ts)} 被改名为 ${to}，而过滤规则只包含新表名；请加入旧表名后恢复同步`,
+  'feed.renamed-twice': (table, ts) => (n) =>
+    `ErrHandleDDLFailed：${n.ts(ts)} 的语句把 ${table} 改名了两次（ErrSnapshotTableNotFound）；请用多条语句交换表名`,
+  'feed.start-collected': (startTs, safePoint) => (n) =>
+    `ErrStartTsBeforeGC：起始 ts ${n.ts(startTs)} 不高于 GC safe point ${n.ts(safePoint)}`,
+  'feed.checkpoint-collected': (checkpoint, safePoint) => (n) =>
+    `ErrSnapshotLostByGC：checkpoint ${n.ts(checkpoint)} 不高于 GC safe point ${n.ts(safePoint)}`,
   'feed.checkpoint-too-old': (gcTtlUs) =>
     `ErrGCTTLExceeded：checkpoint 的落后时长已超过 GC TTL（${formatDuration(gcTtlUs)}）`,
 };

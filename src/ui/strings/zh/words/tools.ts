@@ -1,4 +1,3 @@
-import { formatTs } from '../../../../model/ts.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 import type { RecoveryToolSentences } from '../../../../model/words/tools.ts';
 
@@ -7,19 +6,19 @@ export const toolsZh: TranslationsFor<RecoveryToolSentences> = {
   'tool.not-a-syncpoint': (tso, newest) =>
     `应为最近某个 syncpoint 的 secondary_ts，例如 ${newest}，实际为 ${tso}`,
   'tool.future': '不能 flashback 到未来的时间',
-  'tool.collected': (wanted, safePoint) =>
-    `${formatTs(wanted)} 的快照早于 GC safe point ${formatTs(safePoint)}`,
-  'tool.no-inverse': (verb, table, ts, primaryTs) =>
-    `${formatTs(primaryTs)} 的 syncpoint 之后执行过 ${table} 上的 ${verb}（${formatTs(ts)}），而 DDL 不产生可反向执行的行变更`,
-  'tool.job-under-way': (verb, table, tso) =>
-    `${formatTs(tso)} 有 DDL job 正在进行，不能 flashback：写入该 syncpoint 时，${table} 上的 ${verb} 正在执行`,
-  'tool.drill-ddl': (ts) =>
-    `日志中有 ${formatTs(ts)} 的 DDL，执行之后 changefeed 就无法写入更早的行：请等 checkpoint 越过该 DDL 后再演练`,
+  'tool.collected': (wanted, safePoint) => (n) =>
+    `${n.ts(wanted)} 的快照早于 GC safe point ${n.ts(safePoint)}`,
+  'tool.no-inverse': (verb, table, ts, primaryTs) => (n) =>
+    `${n.ts(primaryTs)} 的 syncpoint 之后执行过 ${table} 上的 ${verb}（${n.ts(ts)}），而 DDL 不产生可反向执行的行变更`,
+  'tool.job-under-way': (verb, table, tso) => (n) =>
+    `${n.ts(tso)} 有 DDL job 正在进行，不能 flashback：写入该 syncpoint 时，${table} 上的 ${verb} 正在执行`,
+  'tool.drill-ddl': (ts) => (n) =>
+    `日志中有 ${n.ts(ts)} 的 DDL，执行之后 changefeed 就无法写入更早的行：请等 checkpoint 越过该 DDL 后再演练`,
   'tool.sql-error': (error) => `数据库返回错误 ${error}`,
   'tool.no-redo-log': (storage) => `ErrRedoMetaFileNotFound：${storage} 中没有 redo log 的 meta 文件`,
   'tool.no-store': '对象存储没有响应',
   'tool.store-error': (error) => `对象存储返回 ${error}`,
-  'tool.no-database': (server) => `${server} 没有响应`,
+  'tool.no-database': (server) => (n) => `${n.process(server)} 没有响应`,
   'tool.duplicate-entry': (key) => `ErrMySQLTxnError：Error 1062：${key} 主键重复`,
   'tool.backup-exists': (storage) => `${storage} 中已有 backupmeta：请换一个目录`,
   'tool.backup-locked': (storage) => `${storage} 中已有 backup.lock 与 sst 文件：请换一个目录`,

@@ -2,7 +2,7 @@ import type { TranslationsFor } from '../../../../../model/words/statement.ts';
 import type { RaftViolations } from '../../../../../model/words/violations/raft.ts';
 
 export const raftZh: TranslationsFor<RaftViolations> = {
-  'log-kept': (process, panic) => `${process} panic 退出：“${panic}”`,
+  'log-kept': (process, panic) => (n) => `${n.process(process)} panic 退出：“${panic}”`,
 
   'election-safety.two-leaders': (region, store, other, term) =>
     `Region ${region}：store ${store} 和 store ${other} 在任期 ${term} 都是 leader`,
