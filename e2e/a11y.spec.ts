@@ -135,7 +135,7 @@ test('everything on the stage and in Servers has a role and a name', async ({ pa
     /^store 3$/,
     /^Capture A/,
     /^store 3, up/,
-    /^capture-a, up/,
+    /^capture A, up/,
     /^pd-1, up/,
   ]) {
     expect(

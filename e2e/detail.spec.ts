@@ -60,7 +60,7 @@ test('Servers has the cards of each zone, of the second cluster and of the links
   const zone = servers.getByRole('region', { name: 'AZ 1' });
   const store = zone.getByRole('button', { name: /^store 1, up/ });
   await expect(store).toContainText(/raft log \d+ · apply \d+ · cdc \d+.*fsync/);
-  await expect(zone.getByRole('button', { name: /^capture-a, up/ })).toContainText('Replicating');
+  await expect(zone.getByRole('button', { name: /^capture A, up/ })).toContainText('Replicating');
   await expect(servers.getByRole('button', { name: /^pd-\d, up/ })).toHaveCount(3);
   await expect(
     servers.getByRole('button', { name: /^pd-\d, up/ }).filter({ hasText: /owner capture [AB]/ }),

@@ -35,9 +35,9 @@ test('the diagram shows more or less, hides a process and shows it again @full',
   await page.getByRole('button', { name: 'Show more time' }).click();
   await expect(page.getByRole('status', { name: '20 ms window' })).toBeVisible();
   await page.getByRole('button', { name: 'Store 2', exact: true }).hover();
-  await page.getByRole('button', { name: 'Hide store-2' }).click();
+  await page.getByRole('button', { name: 'Hide store 2' }).click();
   await expect(page.getByRole('button', { name: 'Store 2', exact: true })).toHaveCount(0);
-  await page.getByRole('button', { name: 'Show store-2' }).click();
+  await page.getByRole('button', { name: 'Show store 2' }).click();
   await expect(page.getByRole('button', { name: 'Store 2', exact: true })).toBeVisible();
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);

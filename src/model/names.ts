@@ -1,6 +1,6 @@
 import { nameOfSpan } from './catalogue.ts';
 import type { Frame, ZoneRow } from './frame.ts';
-import type { CaptureId, LinkEnd, PeerId, ProcessId, ProcessList, RegionId, StoreId, ZoneId } from './ids.ts';
+import type { LinkEnd, PeerId, ProcessId, ProcessList, RegionId, StoreId, ZoneId } from './ids.ts';
 import { parseRecordKey } from './record-key.ts';
 import { ACCOUNTS_TABLE } from './table-row.ts';
 import { formatShortTs, formatTs, type Ts } from './ts.ts';
@@ -11,7 +11,7 @@ import { formatShortTs, formatTs, type Ts } from './ts.ts';
  */
 export interface Names {
   /** Names a process, one incarnation of a capture (`capture-a#2`), or a zone that stands for its processes (`az:az-1`). */
-  readonly process: (id: ProcessId | CaptureId | LinkEnd) => string;
+  readonly process: (id: LinkEnd) => string;
   readonly store: (id: StoreId) => string;
   readonly region: (id: RegionId) => string;
   readonly peer: (id: PeerId) => string;
@@ -99,7 +99,7 @@ export function zoneDisplayName({ name }: Pick<ZoneRow, 'name'>, words: NameWord
 }
 
 /** Returns a process's display name. PD, etcd, clients and the servers of sinks are shown by their IDs, such as `pd-1`. */
-export function processDisplayName(id: ProcessId | CaptureId, words: NameWords): string {
+export function processDisplayName(id: ProcessId, words: NameWords): string {
   const [, cluster, node] = /^(.+)-compute-(\d+)$/.exec(id) ?? [];
   if (cluster !== undefined && node !== undefined) return words.computeNode(node, cluster);
   return /^r-(?:store|capture)-/.test(id)
@@ -111,7 +111,7 @@ export function processDisplayName(id: ProcessId | CaptureId, words: NameWords):
  * Names a process for a narrow label, in the same way in every language: `store 101`, `capture A`, or `capture A #2` after a restart. Any
  * other process keeps its ID.
  */
-export function briefProcessName(id: ProcessId | CaptureId): string {
+export function briefProcessName(id: ProcessId): string {
   const [, kind, label, incarnation = '1'] =
     /^(?:r-(?=store))?(store|capture)-(\d+|[a-z])(?:#(\d+))?$/.exec(id) ?? [];
   if (label === undefined) return id;

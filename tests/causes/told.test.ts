@@ -8,7 +8,7 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { resultLabel } from '../../src/ui/state/outcome-labels.ts';
-import { tell, namesOf } from '../../src/ui/strings/index.ts';
+import { namesOf, tell as tellStatement } from '../../src/ui/strings/index.ts';
 import { spansPictureAt } from '../../src/ui/subjects/spans.ts';
 import { smallOf } from '../light.ts';
 import { tellerOf } from '../narration/teller.ts';
@@ -18,15 +18,15 @@ import { tellerOf } from '../narration/teller.ts';
 function momentOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
   const engine = engineAt(changedScenario(story, clicks), Math.round(seconds * US_PER_S));
   const frame = engine.frame();
-  const narrate = tellerOf(engine, story);
+  const tell = tellerOf(engine, story);
   const { cause, lagMs } = deliveryStateById(frame.outcome, 'cf-1');
   return {
     engine,
     frame,
-    tell: narrate,
+    tell,
     lagMs,
-    root: cause && tell(cause.says, namesOf(frame)),
-    steps: () => narrate().steps.map(({ words }) => words),
+    root: cause && tellStatement(cause.says, namesOf(frame)),
+    steps: () => tell().steps.map(({ words }) => words),
   };
 }
 
@@ -41,7 +41,7 @@ test('after a capture’s death no store or Region is ever blamed', () => {
     engine.advance(engine.at + 100_000);
     const frame = engine.frame();
     const { cause } = deliveryStateById(frame.outcome, 'cf-1');
-    roots.add(cause === null ? '' : tell(cause.says, namesOf(frame)));
+    roots.add(cause === null ? '' : tellStatement(cause.says, namesOf(frame)));
   }
   expect([...roots].slice(0, 2)).toEqual(['capture B is down', 'capture A is taking over a span']);
   expect([...roots].join()).not.toMatch(/Region|store/);

@@ -182,7 +182,7 @@ function TypedRow({
     isAsking.current = true;
     await page.controller.intend(async (turn) => {
       const [refusal] = await fetchActionRefusals(page, [action.value]);
-      if (refusal) setRefused({ text, why: tell(refusal) });
+      if (refusal) setRefused({ text, why: tell(refusal, names) });
       else onTyped(turn, action.value);
     });
     isAsking.current = false;

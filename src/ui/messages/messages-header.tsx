@@ -1,7 +1,7 @@
 import { ChevronLeft, Download, Eye, Minus, Plus } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
-import { serverName } from '../base/server-name.ts';
+import { serverName, processName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { DIAGRAM_TIME_SPANS_US } from '../state/diagram.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
@@ -75,7 +75,7 @@ export function MessagesHeader({ note, exports, children }: Props) {
           key={id}
           look="ghost"
           className="min-h-[24px] px-[6px] text-ink-3"
-          aria-label={words.unhide(id)}
+          aria-label={words.unhide(processName(id))}
           onClick={() => controller.setDiagram({ hidden: diagram.hidden.filter((other) => other !== id) })}
         >
           <Eye size={11} aria-hidden="true" />

@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { EyeOff } from 'lucide-react';
 import { refTo } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
-import { serverName } from '../base/server-name.ts';
+import { serverName, processName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
 import { usePage } from '../state/context.ts';
 
@@ -74,7 +74,7 @@ export const LaneName = memo(function LaneName({
       <button
         type="button"
         className="absolute right-[-18px] flex size-[24px] items-center justify-center rounded-md bg-panel text-ink-3 opacity-0 group-hover:opacity-100 focus-visible:opacity-100 hover:bg-shade"
-        aria-label={say.spacetime.hide(id)}
+        aria-label={say.spacetime.hide(processName(id))}
         onClick={() => controller.setDiagram({ hidden: [...store.getState().diagram.hidden, ...members] })}
       >
         <EyeOff size={11} />

@@ -1,16 +1,17 @@
 import type { StoreRow } from '../../model/frame.ts';
-import { logicalOf, physicalMs, TS_ZERO, type Ts, composeTs, formatShortTs } from '../../model/ts.ts';
+import { physicalMs, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Rect } from '../base/geometry.ts';
 import { regionsById } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { firstTextThatFits, labelFont, textWidth } from '../base/text-width.ts';
 import { lessonIfOpen } from '../state/lesson.ts';
-import { briefDuration } from '../strings/format.ts';
+import { briefDuration, formatCount } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { InlineRepairButton } from './inline-repair-button.tsx';
 import { rectStyle } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
 import { tooltipProps } from './stage-tooltip.tsx';
+import { fittingTsForm } from './timestamp-form.ts';
 
 /** The most batches of cached timestamps that are drawn. */
 const BATCHES_MAX = 3;
@@ -47,15 +48,10 @@ export function StoreClock({ kindBox, ...props }: ClockProps & { kindBox: Rect |
   );
 }
 
-/**
- * Formats a clock's value in the full form if it fits in `width`, and otherwise in the short form. It is measured with `usualLogical`, so
- * that the form stays while the clock counts.
- */
+/** Formats a clock's value as fully as `width` allows. Without room for the short form, only the milliseconds are shown. */
 function readingOf(ts: Ts, usualLogical: number, width: number, layout: StageRowProps['layout']): string {
   const font = labelFont(layout.isCrowded || layout.isCompact ? 12 : 14, layout.unit, 500);
-  const widest = composeTs(physicalMs(ts), Math.max(logicalOf(ts), usualLogical));
-  const format = [say.names.fullTs, formatShortTs].find((each) => textWidth(each(widest), font) <= width);
-  return format?.(ts) ?? '';
+  return fittingTsForm(ts, usualLogical, width, font)?.(ts) ?? formatCount(physicalMs(ts));
 }
 
 /** Labels a hybrid logical clock, with the jump that led to its present value, or the fact that a new leader has passed its Region's max ts. */

@@ -3,6 +3,7 @@ import { parseRegionId, parseStoreId } from '../../model/ids.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { formatDuration } from '../../model/time.ts';
 import { formatShortTs } from '../../model/ts.ts';
+import { processName } from '../base/server-name.ts';
 import { bytes, bytesPerS, formatCount, usd } from '../strings/format.ts';
 import { say, tell, namesOf } from '../strings/index.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
@@ -153,7 +154,7 @@ function describeProcess(frame: Frame, id: string): EntityDescription | null {
   if (capture !== undefined) {
     return {
       name: say.aria.capture(
-        capture.process,
+        processName(capture.process),
         say.health[capture.health],
         capture.owner,
         capture.spans.length,
@@ -166,7 +167,7 @@ function describeProcess(frame: Frame, id: string): EntityDescription | null {
     .filter((row) => row.process === id)
     .map((row) => tell(row.says, namesOf(frame)));
   return {
-    name: say.aria.process(process.id, say.health[process.health]),
+    name: say.aria.process(processName(process.id), say.health[process.health]),
     lines: [namesOf(frame).bareZone(process.az), ...work],
   };
 }

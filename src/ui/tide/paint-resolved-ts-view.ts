@@ -2,9 +2,11 @@ import { haveSameRoot, innermostChainLink } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { lagAt } from '../../model/journal.ts';
-import { TS_ZERO, formatShortTs } from '../../model/ts.ts';
+import { TS_ZERO, formatShortTs, maxTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { changefeedDeliveryOf, regionsById } from '../base/lookup.ts';
+import { labelFont } from '../base/text-width.ts';
+import { fittingTsForm } from '../stage/timestamp-form.ts';
 import { briefDuration } from '../strings/format.ts';
 import { clamp, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
@@ -375,19 +377,24 @@ function nameTimestamps(
     { part: 'tide:checkpoint', name: words.checkpoint, colour: colours.deep, ...checkpointLevel },
   ]);
   if (layout.isCompact || context.picture?.conceals?.includes('timestamps') === true) return;
+  // All labels share one form: the full one if it fits in every column that has a label.
+  const labeledLevels = levels.filter(({ column }) => !column.isBin && column.w > TIMESTAMP_COLUMN_MIN_PX);
+  const room = Math.min(box.w, ...labeledLevels.map(({ column }) => column.w)) - 10;
+  const latestTs = levels.map(({ ts }) => ts).reduce(maxTs, TS_ZERO);
+  const format = fittingTsForm(latestTs, 10, room, labelFont(12.5, unit, 500)) ?? formatShortTs;
   const pushTimestamp = (id: string, { ts, y }: NonNullable<Mark>, bounds: Rect) =>
     context.labels.push({
       kind: 'timestamp',
       id,
-      texts: [say.names.fullTs(ts), formatShortTs(ts)],
+      texts: [format(ts), formatShortTs(ts)],
       style: { colour: colours.ink, size: 12.5, weight: 500 },
       at: [{ x: bounds.x + 6, y: y + Math.max(9, 12 * unit) }],
       bounds,
     });
   for (const level of levels) {
-    const { x, w, isBin, regions } = level.column;
+    const { x, w, regions } = level.column;
     const bounds = { ...box, x: x + 2, w: w - 4, h: checkpointLevel.y - box.y };
-    if (!isBin && w > TIMESTAMP_COLUMN_MIN_PX) pushTimestamp(`resolved ts ${regions[0]}`, level, bounds);
+    if (labeledLevels.includes(level)) pushTimestamp(`resolved ts ${regions[0]}`, level, bounds);
     else if (level === resolved) pushTimestamp('resolved ts', level, { ...bounds, w: box.w - 4 });
   }
   if (checkpoint !== null) pushTimestamp('checkpoint', checkpoint, { ...box, x: box.x + 2 });
