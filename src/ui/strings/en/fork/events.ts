@@ -159,7 +159,6 @@ export const eventCardStringsEn: EventCardStrings = {
   'stream.committing': (_, n) => `${n.who} starts to commit a checkpoint`,
   'stream.committed': ({ view, epoch }) => `the view “${view}” commits epoch ${epoch}`,
   'stream.truncated': ({ view, epoch }, n) => `${n.who} truncates the log of “${view}” up to epoch ${epoch}`,
-  'stream.restarting': ({ culprit }, n) =>
-    `${n.who} restarts views after a failure of “${n.process(culprit)}”`,
+  'stream.restarting': ({ culprit }, n) => `${n.who} restarts views after a failure of ${n.process(culprit)}`,
   'stream.opening': ({ view, epoch }) => `the view “${view}” restarts from epoch ${epoch}`,
 };

@@ -146,6 +146,6 @@ export const eventCardStringsZh: EventCardStrings = {
   'stream.committing': (_, n) => `${n.who} 开始提交一个 checkpoint`,
   'stream.committed': ({ view, epoch }) => `视图 “${view}” 提交 epoch ${epoch}`,
   'stream.truncated': ({ view, epoch }, n) => `${n.who} 把 “${view}” 的日志截断到 epoch ${epoch}`,
-  'stream.restarting': ({ culprit }, n) => `${n.who} 在“${n.process(culprit)}”出错后重启视图`,
+  'stream.restarting': ({ culprit }, n) => `${n.who} 在 ${n.process(culprit)} 出错后重启视图`,
   'stream.opening': ({ view, epoch }) => `视图 “${view}” 从 epoch ${epoch} 重新开始`,
 };
