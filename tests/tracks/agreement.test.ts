@@ -101,6 +101,9 @@ function expectRegionsAgree(tracks: Tracks, { at, regions, peers, stores }: Fram
     const row = rows.find(({ id }) => id === region);
     if (row === undefined) continue;
     const term = peers.find((peer) => peer.region === region && peer.store === row.leader)?.term ?? 0;
+    // A frame shows a deposed leader that has not noticed yet. Its period on the track ended when its successor was elected.
+    const isDeposed = peers.some((peer) => peer.region === region && peer.term > term);
+    if (isDeposed && periodAt(leaders, at)?.store === 0) continue;
     expect(periodAt(leaders, at), `Region ${region}`).toMatchObject({ store: row.leader, term });
   }
 }

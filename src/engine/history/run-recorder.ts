@@ -43,6 +43,12 @@ export class RunRecorder implements RunObserver {
     this.tracks.onStep(run);
   }
 
+  /** Records what has changed since the last sample. Call only when the run goes no further. */
+  finish(run: Run): void {
+    this.journal.causes.sample(run, this.journal.meter);
+    this.tracks.servers.update(run);
+  }
+
   /** Discards everything beyond the run's current position. */
   truncate(run: Run): void {
     this.traceLength = run.world.traceLength;

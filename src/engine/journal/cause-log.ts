@@ -8,17 +8,17 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { WaitChainLink } from '../../model/words/causes.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
-import { changefeedLagLimitUs, changefeedObstacle } from '../causes/changefeed.ts';
+import { changefeedLagLimitUs, changefeedObstacle, withLastingBacklog } from '../causes/changefeed.ts';
 import { writeWaitCauses } from '../causes/clients.ts';
 import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
-import { viewLagCause } from '../causes/view.ts';
 import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import type { RunMeter } from '../figures/meter.ts';
-import { changefeedLags, viewPositionsOf } from '../outcome/delivery.ts';
+import { changefeedLags, viewPositionsOf, viewWaitCause } from '../outcome/delivery.ts';
 import { readClientWaitCauses } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 import { minTsIntervalInForceUs } from '../servers/stores.ts';
+import { RecordedWait } from './waits.ts';
 
 /** The normal lag is the median of the last `most` healthy peaks, and is unknown with fewer than `least`. */
 const USUAL_PEAKS = { least: 2, most: 9 };
@@ -41,6 +41,8 @@ export interface WaitCausePeriod extends Omit<DisruptionCause, 'us'> {
   readonly blocksUntil: SimTime;
   /** What the cause blocked, from when on. One stopped store can block one Region after another. */
   readonly blocked: { readonly from: SimTime; readonly link: WaitChainLink | null }[];
+  /** The waits that the cause led to, with all the Regions that it blocked. */
+  readonly waits: RecordedWait[];
 }
 
 /** The history of what has kept writes, one read client, one changefeed or one view waiting. */
@@ -68,8 +70,23 @@ export class WaitCauseTrack {
     return this.causePeriods.at(-1)?.to ?? 0;
   }
 
-  /** Records a cause of a wait that the sample at `now` has found. If the cause is new, its start is dated no earlier than `earliest`. */
-  note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
+  /** Every wait so far. */
+  get waits(): RecordedWait[] {
+    return this.causePeriods.flatMap(({ waits }) => waits);
+  }
+
+  /** Returns the waits that the sample at `at` found. */
+  waitsAt(at: SimTime): RecordedWait[] {
+    return this.between(at - 1, at).flatMap(({ waits }) =>
+      waits.filter(({ from, to }) => from <= at && to >= at),
+    );
+  }
+
+  /**
+   * Records a cause of a wait that the sample at `now` has found, and returns the wait, to which the caller adds the blocked Regions. If the
+   * cause is new, its start is dated no earlier than `earliest`.
+   */
+  note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime, isRefusal = false): RecordedWait {
     const { says, chain, sinceMs, endsAtMs } = cause;
     const ongoingPeriods = this.causePeriods.splice(this.endingAfter(previous - 1));
     const samePeriod = ongoingPeriods.find((hold) => haveSameRoot(hold, cause));
@@ -80,6 +97,11 @@ export class WaitCauseTrack {
     const link = chain.findLast(([kind]) => kind.startsWith('via.')) ?? null;
     if (samePeriod === undefined) blocked.push({ from, link });
     else if (blocked.at(-1)?.link?.join() !== link?.join()) blocked.push({ from: previous, link });
+    const waits = samePeriod?.waits ?? [];
+    const ongoingWait = waits.findLast((each) => each.to >= previous && each.cause.end === cause.end);
+    const wait = ongoingWait ?? new RecordedWait(cause, now, isRefusal);
+    if (ongoingWait === undefined) waits.push(wait);
+    wait.to = now;
     const waitPeriod = {
       says,
       chain,
@@ -88,10 +110,12 @@ export class WaitCauseTrack {
       blocksSince,
       blocksUntil,
       blocked,
+      waits,
       ...samePeriod,
       to: now,
     };
     this.causePeriods.push(...ongoingPeriods.filter((each) => each !== samePeriod), waitPeriod);
+    return wait;
   }
 
   /** Learns the normal lag from the peaks since the previous sample. `stepUs` is the normal time from one peak to the next. */
@@ -136,7 +160,12 @@ export class WaitCauseTrack {
   truncate(at: SimTime): void {
     this.causePeriods = this.between(-Infinity, at)
       .filter(({ from }) => from < at)
-      .map((period) => ({ ...period, blocked: period.blocked.filter(({ from }) => from < at) }));
+      .map((period) => ({
+        ...period,
+        blocked: period.blocked.filter(({ from }) => from < at),
+        waits: period.waits.filter(({ from }) => from <= at),
+      }));
+    for (const wait of this.waits) wait.truncate(at);
     this.calmPeaks = this.calmPeaks.filter((peak) => peak.at <= at);
     if ((this.duePeak?.at ?? 0) > at) this.duePeak = null;
     if (this.bornAt > at) this.bornAt = Infinity;
@@ -155,7 +184,10 @@ function isUnusual({ isFailure, says }: WaitCausePeriod): boolean {
   return isFailure || says[0] === 'cause.view-backfill';
 }
 
-/** Records the causes of waits at each of the run's samples, since `causes/` can explain only the present. */
+/**
+ * The one record of what was blocked and by what, for the chart, the Timeline and the incident report. It asks `causes/` at each of the
+ * run's samples, since that module can explain only the present.
+ */
 export class WaitCauseLog {
   private readonly all = new Map<string, WaitCauseTrack>();
   private sampledAt: SimTime = 0;
@@ -174,31 +206,34 @@ export class WaitCauseLog {
     const ctx = new CauseSearchContext(run);
     if (this.hasSettled(ctx)) ctx.expectsWaits = false;
     // An outage is noticed only after a while, so its first cause is dated back to the outage's start.
-    const noteOutage = (track: WaitCauseTrack, cause: Cause) =>
-      track.note(cause, previous, now, Math.min(previous, track.endedAt));
-    const noteLag = (track: WaitCauseTrack, cause: Cause | null, excessUs: number) => {
-      if (cause !== null)
-        track.note(cause, previous, now, Math.max(track.endedAt, Math.min(previous, now - excessUs)));
-    };
+    const noteOutage = (track: WaitCauseTrack, cause: Cause, isRefusal?: boolean) =>
+      track.note(cause, previous, now, Math.min(previous, track.endedAt), isRefusal);
+    const noteLag = (track: WaitCauseTrack, cause: Cause, excessUs: number) =>
+      track.note(cause, previous, now, Math.max(track.endedAt, Math.min(previous, now - excessUs)));
 
-    for (const { cause } of writeWaitCauses(ctx)) noteOutage(this.track('writes', ''), cause);
+    for (const { cause, regions, refused } of writeWaitCauses(ctx))
+      noteOutage(this.track('writes', ''), cause, refused).noteRegions(regions);
     for (const { reader, cause } of hasReadWorkloads(run.scenario) ? readClientWaitCauses(ctx) : [])
       noteOutage(this.track('reader', reader), cause);
     for (const [id, { ageUs }] of changefeedLags(run)) {
       const [track, log] = [this.track('changefeed', id), meter.changefeeds.get(id)];
       const excessUs = ageUs - track.usualUs(now);
       const isLagElevated = excessUs > JITTER_US;
-      // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
-      // in flight.
-      const obstacle = isLagElevated || ctx.expectsWaits ? changefeedObstacle(id, ctx) : null;
-      if (obstacle !== null && (isLagElevated || blocksAllProgress(obstacle)))
-        noteLag(track, causeOfObstacle(obstacle, 0), excessUs);
+      // Also look for a cause while a fault is active or the changefeed has stopped: a stop raises the lag only after the checkpoint has
+      // passed what was already in flight.
+      const hasStopped = (run.watch.positions.conditions.get(id)?.state ?? 'normal') !== 'normal';
+      const obstacle = isLagElevated || hasStopped || ctx.expectsWaits ? changefeedObstacle(id, ctx) : null;
+      if (obstacle !== null && (isLagElevated || blocksAllProgress(obstacle))) {
+        const cause = withLastingBacklog(causeOfObstacle(obstacle, 0), id, ctx);
+        noteLag(track, cause, excessUs).noteRegionsHeldBack(id, cause, ctx);
+      }
       if (log !== undefined)
         track.notePeaks(log, previous, now, changefeedLagLimitUs(id, ctx), minTsIntervalInForceUs(run));
     }
     for (const view of viewPositionsOf(run)) {
       const [track, log] = [this.track('view', view.id), meter.views.get(view.id)];
-      noteLag(track, viewLagCause(view, ctx), (view.ageUs ?? 0) - track.usualUs(now));
+      const cause = viewWaitCause(view, ctx);
+      if (cause !== null) noteLag(track, cause, (view.ageUs ?? 0) - track.usualUs(now));
       if (log !== undefined)
         track.notePeaks(
           log,

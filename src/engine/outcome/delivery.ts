@@ -11,7 +11,7 @@ import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { isUpstreamWriteLoss } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
-import { changefeedLagCause, saturatedDatabaseOf } from '../causes/changefeed.ts';
+import { changefeedLagCause, withLastingBacklog } from '../causes/changefeed.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
 import { stoppedViewCause, viewLagCause } from '../causes/view.ts';
 import type { Run } from '../run/run.ts';
@@ -48,7 +48,8 @@ export function changefeedAndViewStates(
     // the target gets nothing.
     const overtakenLagUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenLagUs);
-    const cause = lag === null ? null : withLastingBacklog(changefeedLagCause(id, waitUs, ctx), id, ctx);
+    const lagCause = lag === null ? null : changefeedLagCause(id, waitUs, ctx);
+    const cause = lagCause && withLastingBacklog(lagCause, id, ctx);
     const missingCount = arrival?.lacking ?? null;
     return {
       id,
@@ -199,7 +200,7 @@ function viewLagUs({ world, watch }: Run, { path, ageUs }: ViewPosition): number
 }
 
 function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): Delivery {
-  const { id, ageUs, visibleTs, stepUs, changefeed } = view;
+  const { id, ageUs, visibleTs, stepUs } = view;
   const lag = viewLagUs(run, view);
   const entry: Omit<Delivery, 'cause'> = {
     id,
@@ -213,35 +214,32 @@ function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): De
     lost: 0,
     target: null,
   };
-  const haltedDelivery = (state: 'failed' | 'stopped', reason: DeliveryReason): Delivery => ({
-    ...entry,
-    state,
-    why: reason,
-    cause: stoppedViewCause(reason, run.world.now - lag),
-  });
-  if (view.isTruncated)
-    return haltedDelivery('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
-  if (endOf(run, changefeed) === 'removed')
-    return haltedDelivery('stopped', ['delivery.source-removed', changefeed]);
-  if (!view.canReadSource) return haltedDelivery('stopped', ['delivery.source-unreadable', changefeed]);
-  const cause = viewLagCause(view, ctx);
+  const halt = haltOf(run, view);
+  const cause = viewWaitCause(view, ctx);
+  if (halt !== null) return { ...entry, ...halt, cause };
   const isBehind = cause !== null && isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
   return isBehind ? { ...entry, state: 'behind', why: cause.says, cause } : { ...entry, cause };
 }
 
-function inMs(us: number | null): number | null {
-  return us === null ? null : us / US_PER_MS;
+/** Returns why a materialized view is late or has halted; null if it is on time. */
+export function viewWaitCause(view: ViewPosition, ctx: CauseSearchContext): Cause | null {
+  const { run } = ctx;
+  const halt = haltOf(run, view);
+  return halt === null
+    ? viewLagCause(view, ctx)
+    : stoppedViewCause(halt.why, run.world.now - viewLagUs(run, view));
 }
 
-/**
- * Reports a growing backlog as a lack of capacity, since that wait does not end by itself. It names the database if its CPU is the limit,
- * because more workers or captures would not help then.
- */
-function withLastingBacklog(cause: Cause | null, id: ChangefeedId, ctx: CauseSearchContext): Cause | null {
-  if (cause?.says[0] !== 'cause.backlog' || !ctx.run.watch.positions.isBacklogGrowing(id, ctx.world.now))
-    return cause;
-  const database = saturatedDatabaseOf(id, ctx);
-  return database === null
-    ? { ...cause, says: ['cause.sink-too-slow', cause.says[1]], end: 'capacity' }
-    : { ...cause, says: ['cause.database-saturated', database], who: [database], end: 'capacity' };
+/** Returns why a view will get no more data until an operator acts; null if it will get more. */
+function haltOf(run: Run, view: ViewPosition): { state: 'failed' | 'stopped'; why: DeliveryReason } | null {
+  const { changefeed } = view;
+  if (view.isTruncated)
+    return { state: 'failed', why: must(view.heldBy().at(-1), 'why a view is truncated') };
+  if (endOf(run, changefeed) === 'removed')
+    return { state: 'stopped', why: ['delivery.source-removed', changefeed] };
+  return view.canReadSource ? null : { state: 'stopped', why: ['delivery.source-unreadable', changefeed] };
+}
+
+function inMs(us: number | null): number | null {
+  return us === null ? null : us / US_PER_MS;
 }

@@ -44,7 +44,7 @@ export function detectionOf(incidents: readonly Incident[], { run, recorder, ori
   const causes = incidents.flatMap((incident) => incident.causes);
   const writeCauses = causes.filter(({ blocked }) => blocked === 'writes');
   const hasState = (state: string) =>
-    recorder.liveness.changes.some((each) => each.at >= origin && each.state === state);
+    recorder.storeChanges.some((each) => each.at >= origin && each.state === state);
   const hasSlowWrites = incidents.some(({ writes }) => writes.outage !== null || writes.isDegraded);
   const isSql = !usesRawKeys(scenario);
   const signals: Record<MetricSignal, boolean> = {

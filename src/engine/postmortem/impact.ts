@@ -182,7 +182,7 @@ function shortageOf({ from, to }: TimeRange, { run, recorder }: PlayedRun): Inci
   const last = own.at(-1);
   // After a disaster, the upstream cluster is not repaired.
   if (last === undefined || run.schedule.lost) return null;
-  const down = recorder.liveness.changes.filter(
+  const down = recorder.storeChanges.filter(
     ({ at, state }) => state === 'Down' && at > from && at <= (last.until ?? to),
   );
   return {

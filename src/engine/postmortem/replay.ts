@@ -33,7 +33,7 @@ export function* play(recorder: IncidentRecorder, toggled: PostmortemRequest['to
     if (snapshots.size > SNAPSHOTS_MAX) snapshots.delete(Math.min(...snapshots.keys()));
   }
   yield* recorded.playTo(until);
-  recorder.search();
+  recorder.finish();
   return { roles, snapshots, beforeIncident };
 }
 

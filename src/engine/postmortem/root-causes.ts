@@ -17,7 +17,7 @@ import { HEALTHY_LAG_CAUSES } from '../waterfall/lag.ts';
 import type { Impact } from './impact.ts';
 import { fromMs, sortedIds } from './numbers.ts';
 import { keyScopeOf, namedRegions, type PlayedRun } from './played-run.ts';
-import type { WaitPeriod } from './recorder.ts';
+import type { WaitPeriod } from './waits.ts';
 
 const BLOCKED = {
   'waiter.writes': 'writes',

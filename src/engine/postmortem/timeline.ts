@@ -17,7 +17,7 @@ const BURST_ELECTIONS = 2;
 /** The kinds of trace record that other entries describe, or that only help to date those. */
 const DESCRIBED_ELSEWHERE: readonly TraceKind[] = [
   ...(['command.applied', 'command.refused', 'fault.began', 'fault.healed'] as const),
-  ...(['raft.role-changed', 'pd.operator-finished', 'check.violated'] as const),
+  ...(['pd.operator-finished', 'check.violated'] as const),
 ];
 /** The PD operators that respond to a failure or a command. Those that only balance the load are left out. */
 const PD_TASKS: Readonly<Partial<Record<OperatorStatement[0], PdTask>>> = {
@@ -55,7 +55,7 @@ export function timelineOf(facts: Facts, played: PlayedRun): Pick<Postmortem, 't
     ),
     ...refusalsIn(records, played),
     ...eventsIn(records, played),
-    ...electionsIn(records, facts.incidents, played),
+    ...electionsIn(from, facts.incidents, played),
     ...repairsIn(records, from, facts.incidents, played),
     ...facts.incidents.flatMap((incident) => [
       ...outageEntriesOf(incident, played),
@@ -150,23 +150,19 @@ function hasJustCrashed(process: ProcessId, at: SimTime, { run, recorder }: Play
 }
 
 /** Returns the changes of leader that happened before an incident was over. */
-function electionsIn(
-  records: readonly TraceRecord[],
-  incidents: readonly Incident[],
-  played: PlayedRun,
-): TimelineEntry[] {
-  const elections = ofKind(records, 'raft.role-changed').filter(
-    ({ at, by }) => played.run.world.process(by).cluster === 'upstream' && isDuringImpact(at, incidents),
-  );
+function electionsIn(from: SimTime, incidents: readonly Incident[], played: PlayedRun): TimelineEntry[] {
+  const elections = played.recorder.past.tracks.regions
+    .elections({ from, to: played.run.world.now })
+    .filter(({ at }) => isDuringImpact(at, incidents));
   return burstsOf(elections, () => '', played).map(({ all, at, lastAt }) => ({
     is: 'elected',
     at,
     lastAt,
     regions: namedRegions(
-      all.map(({ event }) => event.region),
+      all.map(({ region }) => region),
       played.run,
     ),
-    stores: sortedIds(all.map(({ event }) => event.store)),
+    stores: sortedIds(all.map(({ store }) => store)),
   }));
 }
 
@@ -184,7 +180,7 @@ function repairsIn(
       ? []
       : { at, task, region };
   });
-  const changes = played.recorder.liveness.changes.filter(({ at }) => at >= from).sort((a, b) => a.at - b.at);
+  const changes = played.recorder.storeChanges.filter(({ at }) => at >= from);
   return [
     ...burstsOf(changes, ({ state }) => state, played).map(
       ({ first: { state }, all, at, lastAt }): TimelineEntry => ({
@@ -213,11 +209,12 @@ function repairsIn(
 /** Returns the time of the election or command that ended an outage, if only a sample has noticed its end. */
 function eventBehind(until: SimTime, { recorder }: PlayedRun): SimTime {
   if (until % SAMPLE_INTERVAL_US !== 0) return until;
-  const record = recorder.records.findLast(
-    ({ at, event }) =>
-      at <= until && (event.kind === 'raft.role-changed' || event.kind === 'command.applied'),
-  );
-  return record !== undefined && until - record.at <= SAMPLE_INTERVAL_US ? record.at : until;
+  const from = until - SAMPLE_INTERVAL_US;
+  const times = [
+    ...recorder.past.tracks.regions.elections({ from, to: until }),
+    ...ofKind(recorder.records, 'command.applied').filter(({ at }) => at >= from && at <= until),
+  ].map(({ at }) => at);
+  return times.length === 0 ? until : Math.max(...times);
 }
 
 function outageEntriesOf(incident: Incident, played: PlayedRun): TimelineEntry[] {

@@ -1,7 +1,7 @@
 import { lagAt } from '../../model/journal.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { LagLines, LagTrack, ServerTrack } from '../../model/tracks.ts';
+import type { LagLines, LagTrack } from '../../model/tracks.ts';
 import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import { JITTER_US } from '../journal/cause-log.ts';
 import type { WaitCauseTrack } from '../journal/cause-log.ts';
@@ -9,7 +9,6 @@ import { lagSpikesOf } from '../journal/disruptions.ts';
 import type { WriteAndLagJournal } from '../journal/journal.ts';
 import type { DisasterLosses } from '../recovery/index.ts';
 import { holdsDuring } from './holds.ts';
-import type { HoldSources } from './holds.ts';
 import type { TrackRecorder } from './recorder.ts';
 import { columnWidthUs, firstInEachColumn, LagLineBuilder } from './thinning.ts';
 import type { Grid } from './thinning.ts';
@@ -18,7 +17,6 @@ import type { Grid } from './thinning.ts';
 export function lagTracksOf(
   journal: WriteAndLagJournal,
   recorder: TrackRecorder,
-  servers: readonly ServerTrack[],
   losses: DisasterLosses,
   grid: Grid,
   until: SimTime,
@@ -30,7 +28,7 @@ export function lagTracksOf(
       of,
       name,
       lines: linesOf(log, grid, until),
-      ...spikesAndHolds(causes, log, grid, until, { recorder, servers }),
+      ...spikesAndHolds(causes, log, grid, until),
     };
   };
   const changefeeds = [...journal.meter.changefeeds].map(([name, log]) => ({
@@ -83,7 +81,6 @@ function spikesAndHolds(
   log: CheckpointAgeLog,
   grid: Grid,
   until: SimTime,
-  sources: HoldSources,
 ): Pick<LagTrack, 'spikes' | 'holds'> {
   if (causes === undefined || grid.from > until) return { spikes: [], holds: [] };
   const overlaps = ({ from, to }: TimeRange) => from <= grid.to && to >= grid.from;
@@ -95,7 +92,7 @@ function spikesAndHolds(
     // A spike can date back into the one before it.
     const range = { from: Math.max(from, end), to };
     end = to;
-    return holdsDuring(causes, range, sources);
+    return holdsDuring(causes, range);
   });
   return {
     spikes: spikes.map(({ from, to, peak: { at, us, usualUs } }) => ({

@@ -40,7 +40,7 @@ export function tracksOf(sources: TrackSources, wanted: TracksQuery): Tracks {
   const query: RegionQuery = { grid, until, changefeed, samples: recorder.samples.between(range) };
 
   const servers = recorder.servers.tracks(range, until);
-  const lags = lagTracksOf(journal, recorder, servers, analysis.losses, grid, until);
+  const lags = lagTracksOf(journal, recorder, analysis.losses, grid, until);
   const culprits = lag && culpritsOf(lag, sources, query, servers, lags);
   const histories = range.from > until ? [] : recorder.regions.during(range);
   const hasMap = form === 'map' || histories.length > REGION_TRACKS_MAX;

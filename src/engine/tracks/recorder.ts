@@ -14,7 +14,7 @@ const LIMIT_EVERY_US = 5 * US_PER_S;
 /** The limit on the committed epochs that are kept for all views together. */
 const EPOCHS_MAX = 40_000;
 
-/** Records the history that only the Timeline needs. It sees each record and each sample once, and is not part of any keyframe. */
+/** Records the history of the Regions and servers, for the Timeline and the incident report. It sees each record and each sample once, and is not part of any keyframe. */
 export class TrackRecorder implements RunObserver {
   readonly regions = new RegionLog();
   readonly servers = new ServerLog();
@@ -29,7 +29,7 @@ export class TrackRecorder implements RunObserver {
     switch (event.kind) {
       case 'raft.role-changed':
         if (clusterOf(by) !== 'upstream') return;
-        this.regions.noteLeaderChange(event.region);
+        this.regions.noteRole(at, event);
         if (event.role !== 'follower') this.regions.noteEvent(at, event);
         return;
       case 'raft.transfer-started':
@@ -45,13 +45,13 @@ export class TrackRecorder implements RunObserver {
         if (event.cluster === 'upstream') this.regions.noteRange(event);
         return;
       case 'region.destroyed':
-        this.regions.noteLeaderChange(event.region);
+        if (clusterOf(by) === 'upstream') this.regions.noteDestroyed(at, event);
         return;
       case 'stream.committed':
         this.noteEpoch(`${event.stream}/${event.view}`, at, event.epoch);
         return;
       case 'process.crashed':
-        this.regions.noteStoreChange();
+        this.regions.noteCrash(at, event.process);
         this.areServersStale = true;
         return;
       default:
@@ -89,6 +89,7 @@ export class TrackRecorder implements RunObserver {
     this.sampledAt = run.sampledAt;
     this.areServersStale = !hasBegun;
     this.regions.update(run.world);
+    this.servers.liveness.update(run.world);
   }
 
   private noteEpoch(view: string, at: SimTime, epoch: Epoch): void {
@@ -105,6 +106,8 @@ const SERVER_CHANGES: ReadonlySet<TraceRecord['event']['kind']> = new Set([
   'fault.began',
   'fault.healed',
   'pd.store-state',
+  'pd.elected',
+  'pd.stepped-down',
   'ts.led',
   'etcd.lease-expired',
   'capture.registered',

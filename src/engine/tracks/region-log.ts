@@ -1,4 +1,5 @@
-import type { RegionId, StoreId } from '../../model/ids.ts';
+import { storeProcessIn } from '../../model/ids.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import { RegionTable } from '../../model/region-table.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
@@ -21,19 +22,27 @@ export interface RegionRange extends KeyRange {
   readonly version: number;
 }
 
+/** A Region's leader and the term that it won. Both are 0 while the Region has no leader. */
+export interface Leader {
+  readonly store: StoreId;
+  readonly term: number;
+}
+
+const NO_LEADER: Leader = { store: 0, term: 0 };
+
 export interface RegionHistory {
   readonly id: RegionId;
   readonly bornAt: SimTime;
   readonly splitFrom: RegionId | null;
   end: { readonly at: SimTime; readonly mergedInto: RegionId } | null;
   readonly ranges: StepLog<RegionRange>;
-  readonly leaders: StepLog<{ readonly store: StoreId; readonly term: number }>;
+  readonly leaders: StepLog<Leader>;
   readonly events: StepLog<RegionTrackEvent>;
 }
 
 /**
- * The history of the upstream Regions. A trace record only says what may have changed; `update` then reads the new state from the stores.
- * The log therefore has no state besides the history itself, and can be truncated anywhere.
+ * The history of the upstream Regions. Leaders come from the trace records themselves. For a key range, a record only says that it may have
+ * changed, and `update` then reads it from the stores. The log has no state besides the history itself, so it can be truncated anywhere.
  */
 export class RegionLog {
   /** The current Regions in key order. The list is replaced, never mutated. */
@@ -42,15 +51,33 @@ export class RegionLog {
   /** The events of Regions that were created in the present step, and so have no history yet. */
   private readonly early: RegionTrackEvent[] = [];
   private areRangesStale = true;
-  private readonly staleLeaders = new Set<RegionId>();
 
   get isStale(): boolean {
-    return this.areRangesStale || this.staleLeaders.size > 0;
+    return this.areRangesStale;
   }
 
   /** Returns the Regions that existed at some time in a range, in no particular order. */
   during({ from, to }: TimeRange): RegionHistory[] {
     return [...this.all.values()].filter(({ bornAt, end }) => bornAt <= to && (end?.at ?? Infinity) >= from);
+  }
+
+  /** Returns the elections that were won in a range, in order of time. */
+  elections(range: TimeRange): (Leader & { readonly at: SimTime; readonly region: RegionId })[] {
+    return this.during(range)
+      .flatMap(({ id: region, leaders }) =>
+        leaders
+          .between(range)
+          .flatMap(({ at, value }) => (value.store === 0 ? [] : { ...value, at, region })),
+      )
+      .sort((a, b) => a.at - b.at);
+  }
+
+  /** Returns the stores that led a Region in a range, in order. If it had no leader at first, the list begins with the one that it had lost. */
+  leadersDuring(region: RegionId, range: TimeRange): StoreId[] {
+    const leaders = this.all.get(region)?.leaders;
+    const periods = leaders?.periods(range, range.to) ?? [];
+    const lost = periods[0]?.store === 0 ? leaders?.valueAt(periods[0].from - 1) : undefined;
+    return [lost ?? NO_LEADER, ...periods].flatMap(({ store }) => (store === 0 ? [] : store));
   }
 
   noteEvent(at: SimTime, event: RegionTrackEvent): void {
@@ -63,24 +90,29 @@ export class RegionLog {
     this.areRangesStale ||= version > (this.all.get(region)?.ranges.last?.version ?? -1);
   }
 
-  noteLeaderChange(region: RegionId): void {
-    this.staleLeaders.add(region);
+  noteRole(at: SimTime, { region, store, term, role }: EventOf<'raft.role-changed'>): void {
+    const history = this.all.get(region);
+    if (role !== 'leader') endLeadership(history, store, at);
+    // A partitioned leader does not know that it has been replaced, so the highest term counts.
+    else if (history?.end === null && term >= (history.leaders.last?.term ?? 0))
+      history.leaders.set(at, { store, term });
   }
 
-  noteStoreChange(): void {
-    for (const { id } of this.current) this.staleLeaders.add(id);
+  noteDestroyed(at: SimTime, { region, store }: EventOf<'region.destroyed'>): void {
+    endLeadership(this.all.get(region), store, at);
+  }
+
+  noteCrash(at: SimTime, process: ProcessId): void {
+    for (const history of this.all.values()) {
+      const store = history.leaders.last?.store ?? 0;
+      if (process === storeProcessIn('upstream', store)) endLeadership(history, store, at);
+    }
   }
 
   update(world: World): void {
-    if (this.areRangesStale) this.readRanges(world);
+    this.readRanges(world);
     for (const event of this.early.splice(0)) this.all.get(event.region)?.events.add(world.now, event);
-    const stores = storesWhere(world, (process) => world.process(process).health !== 'down');
-    for (const id of this.staleLeaders) {
-      const history = this.all.get(id);
-      if (history?.end === null) history.leaders.set(world.now, leaderOf(id, stores));
-    }
     this.areRangesStale = false;
-    this.staleLeaders.clear();
   }
 
   limit(): void {
@@ -102,18 +134,21 @@ export class RegionLog {
     }
     this.listCurrent();
     this.areRangesStale = true;
-    this.noteStoreChange();
   }
 
   private readRanges(world: World): void {
     const { now } = world;
     const table = newestRegions(world);
     const before = this.current;
+    const running = storesWhere(world, (process) => world.process(process).health !== 'down');
     for (const { id, startKey, endKey } of before) {
       // A Region that has lost every replica stays until another takes over its keys.
       const [heir] = table.byId(id) === null ? table.scan(startKey, endKey, 1) : [];
       const history = this.all.get(id);
-      if (heir !== undefined && history !== undefined) history.end = { at: now, mergedInto: heir.region.id };
+      if (heir === undefined || history === undefined) continue;
+      history.end = { at: now, mergedInto: heir.region.id };
+      // The merge itself may have destroyed the leader, which does not begin a period without one.
+      if (history.bornAt < now) history.leaders.truncate(now - 1);
     }
     for (const { region } of table.all()) {
       const { id, startKey, endKey, epoch } = region;
@@ -130,11 +165,12 @@ export class RegionLog {
         history = { id, bornAt: now, splitFrom: parent?.id ?? null, end: null, ...logs };
         this.all.set(id, history);
       }
+      if (history.leaders.length === 0 || history.end !== null)
+        history.leaders.set(now, leaderOf(id, running));
       if (history.ranges.last?.version === epoch.version && history.end === null) continue;
       // Unsafe recovery can bring back a Region whose merge was lost.
       history.end = null;
       history.ranges.set(now, { id, startKey, endKey, version: epoch.version });
-      this.staleLeaders.add(id);
     }
     this.listCurrent();
   }
@@ -164,13 +200,20 @@ function newestRegions(world: World): RegionTable<{ readonly region: Region }> {
   return table;
 }
 
-/** A partitioned leader does not know that it has been replaced, so the highest term counts. */
-function leaderOf(region: RegionId, stores: readonly StoreActor[]): { store: StoreId; term: number } {
-  let leader: { store: StoreId; term: number } = { store: 0, term: 0 };
+function endLeadership(history: RegionHistory | undefined, store: StoreId, at: SimTime): void {
+  if (history?.end === null && history.leaders.last?.store === store) history.leaders.set(at, NO_LEADER);
+}
+
+/**
+ * Returns the leader with which a Region's history begins. It reads the role and term that each replica last traced, because the Raft core
+ * can already be in a later term.
+ */
+function leaderOf(region: RegionId, stores: readonly StoreActor[]): Leader {
+  let leader = NO_LEADER;
   for (const store of stores) {
     const replica = store.replica(region);
-    if (replica?.isLeader === true && replica.raft.term > leader.term)
-      leader = { store: store.storeId, term: replica.raft.term };
+    if (replica?.isLeader === true && replica.term > leader.term)
+      leader = { store: store.storeId, term: replica.term };
   }
   return leader;
 }

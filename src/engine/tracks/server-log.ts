@@ -14,6 +14,7 @@ import { captureActor } from '../servers/captures.ts';
 import { etcdLeases } from '../servers/etcd.ts';
 import { pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
+import { LivenessLog } from './liveness-log.ts';
 import { limitLogs, StepLog } from './step-log.ts';
 import type { Step } from './step-log.ts';
 
@@ -43,6 +44,7 @@ interface Clock {
 
 /** The history of the servers' states and clocks, and of the faults. */
 export class ServerLog {
+  readonly liveness = new LivenessLog();
   private readonly all = new Map<ProcessId, ServerHistory>();
   private readonly activeFaults = new StepLog<{ readonly faults: readonly FaultRow[] }>();
 
@@ -51,6 +53,7 @@ export class ServerLog {
     const { now } = world;
     const leaseHolders = leaseHoldersOf(world);
     this.activeFaults.set(now, { faults });
+    this.liveness.update(world);
     for (const process of world.allProcesses()) {
       const { states, clock, hybridJumps } = this.historyOf(process);
       const hasLease = leaseHolders?.has(process.id) ?? states.last?.capture?.hasLease ?? false;
@@ -71,11 +74,13 @@ export class ServerLog {
   limit(): void {
     limitLogs([this.activeFaults], KEPT_MAX / 10);
     limitLogs(this.logs(), KEPT_MAX);
+    limitLogs(this.liveness.logs, KEPT_MAX / 10);
   }
 
   /** Discards everything after `at`. */
   truncate(at: SimTime): void {
     for (const log of [this.activeFaults, ...this.logs()]) log.truncate(at);
+    this.liveness.truncate(at);
     for (const [id, { states }] of this.all) if (states.length === 0) this.all.delete(id);
   }
 

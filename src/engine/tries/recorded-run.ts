@@ -5,7 +5,6 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { RunAnalysis } from '../analysis/analysis.ts';
 import { violationEvent } from '../analysis/check-runner.ts';
-import type { CauseSearchContext } from '../causes/search-context.ts';
 import { RunMeter } from '../figures/meter.ts';
 import { HealthLog } from '../outcome/health.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
@@ -68,8 +67,8 @@ export class RecordedRun {
     this.sampledOutcome = () => this.outcomeWithWaitsNoted();
   }
 
-  outcome(ctx?: CauseSearchContext): Outcome {
-    return outcomeOf(this.run, this.analysis.checkResults(this.run.world.now), ctx).outcome;
+  outcome(): Outcome {
+    return outcomeOf(this.run, this.analysis.checkResults(this.run.world.now)).outcome;
   }
 
   /** Plays up to `until`, and yields the run's time every few queue items. */

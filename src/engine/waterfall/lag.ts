@@ -6,7 +6,7 @@ import type { CauseStatement } from '../../model/words/causes.ts';
 import type { WaitCausePeriod, WaitCauseTrack } from '../journal/cause-log.ts';
 import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
 
-type Piece = Omit<WaitCausePeriod, 'blocksSince' | 'blocksUntil'>;
+type Piece = Omit<WaitCausePeriod, 'blocksSince' | 'blocksUntil' | 'waits'>;
 
 /** The causes that occur all the time in a healthy cluster. */
 export const HEALTHY_LAG_CAUSES: ReadonlySet<CauseStatement[0]> = new Set([

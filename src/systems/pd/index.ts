@@ -4,3 +4,4 @@ export type { PdOptions } from './actor.ts';
 export * from './msg.ts';
 export type { InitialClusterState as Known, PdDisk } from './disk.ts';
 export { requested } from './operators.ts';
+export type { LivenessDeadlines } from './store-stats.ts';

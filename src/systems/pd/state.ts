@@ -25,7 +25,7 @@ import type { OperatorContext } from './scheduler.ts';
 import { STATES, StoreRegistry } from './store-registry.ts';
 import type { StoreStatus } from './store-registry.ts';
 import type { UnsafeRecovery } from './unsafe-recovery.ts';
-import type { DownTimer } from './store-stats.ts';
+import type { DownTimer, LivenessDeadlines } from './store-stats.ts';
 
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
@@ -185,6 +185,13 @@ export class PdState {
     return record === null || record.leaving !== undefined
       ? null
       : this.patrol.picture.downTimerOf(record, nowUs);
+  }
+
+  /** Returns when a silent store becomes Disconnected and Down. Null if it is unknown, is being removed, or was Down when the run began. */
+  livenessDeadlinesOf(store: StoreId): LivenessDeadlines | null {
+    const record = this.stores.get(store);
+    if (record === null || record.leaving !== undefined || record.wasDown === true) return null;
+    return this.patrol.picture.livenessDeadlinesOf(store);
   }
 
   /** True if the store became Down during the run and is not being removed, so that its repair needs the leaders' reports of down peers. */

@@ -23,6 +23,14 @@ export interface DownTimer {
   readonly fullUs: number;
 }
 
+/** The first microseconds (monotonic) in which a store counts as disconnected and as down, unless another heartbeat arrives. */
+export interface LivenessDeadlines {
+  /** The time of the last heartbeat; null if none has arrived. */
+  readonly heardAt: number | null;
+  readonly disconnectedAt: number;
+  readonly downAt: number;
+}
+
 export interface StoreFacts {
   readonly store: StoreId;
   readonly zone: ZoneId;
@@ -91,17 +99,25 @@ export class StoreStats {
 
   state({ store, wasDown }: Entry, nowUs: number, config: PdConfig): StoreState {
     if (wasDown === true) return 'down';
-    const silentUs = nowUs - (this.seenUs.get(store) ?? this.startedUs);
-    if (Math.min(silentUs, nowUs - (this.joinedUs.get(store) ?? 0)) > config.maxStoreDownUs) return 'down';
-    return silentUs > config.storeDisconnectedUs ? 'disconnected' : 'up';
+    const { disconnectedAt, downAt } = this.deadlines(store, config);
+    if (nowUs >= downAt) return 'down';
+    return nowUs >= disconnectedAt ? 'disconnected' : 'up';
+  }
+
+  deadlines(store: StoreId, config: PdConfig): LivenessDeadlines {
+    const heardAt = this.seenUs.get(store) ?? null;
+    const silentSince = heardAt ?? this.startedUs;
+    return {
+      heardAt,
+      disconnectedAt: silentSince + config.storeDisconnectedUs + 1,
+      downAt: Math.max(silentSince, this.joinedUs.get(store) ?? 0) + config.maxStoreDownUs + 1,
+    };
   }
 
   /** Returns the time left until a disconnected store counts as down, or null if the store is not disconnected. */
   leftUntilDown(record: Entry, nowUs: number, config: PdConfig): number | null {
-    const { store } = record;
     if (this.state(record, nowUs, config) !== 'disconnected') return null;
-    const sinceUs = Math.max(this.seenUs.get(store) ?? this.startedUs, this.joinedUs.get(store) ?? 0);
-    return sinceUs + config.maxStoreDownUs - nowUs;
+    return this.deadlines(record.store, config).downAt - 1 - nowUs;
   }
 
   /** Returns the liveness, labels and slow score of each store that may have replicas, in order of id. */
