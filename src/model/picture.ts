@@ -28,6 +28,24 @@ export const PICTURE_IDS = [
 ] as const;
 export type PictureId = (typeof PICTURE_IDS)[number];
 
+/** The pictures that replace the whole cluster diagram. The diagram lays out all others. */
+export const STANDALONE_PICTURE_IDS = [
+  'tracks',
+  'messages',
+  'rule',
+  'writes',
+  'election',
+] as const satisfies readonly PictureId[];
+
+/**
+ * The pictures that can be the subject of a scenario, which the page then draws without being asked. That is every picture but the standalone
+ * ones and these views of the cluster diagram, which the user or the kind of run selects.
+ */
+export type StoryDiagramId = Exclude<
+  PictureId,
+  (typeof STANDALONE_PICTURE_IDS)[number] | 'stage' | 'sorter' | 'reads' | 'stores'
+>;
+
 /**
  * What can be drawn around a picture. `cluster`, `regions` and `sink` are rows of the cluster diagram, and share its key axis. The lists
  * are for pictures that have no key axis.

@@ -1,6 +1,7 @@
 import type { ActionKind } from '../../model/command.ts';
+import type { StoryDiagramId } from '../../model/picture.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
-import { storyRowOf, type StoryDiagramId } from './catalogue.ts';
+import { storyRowOf } from './catalogue.ts';
 import { writesRows } from '../workloads/traits.ts';
 
 /**

@@ -1,3 +1,4 @@
+import { STANDALONE_PICTURE_IDS } from '../../model/picture.ts';
 import type { CaptionPicture, PictureDetail, PictureId, PicturePane } from '../../model/picture.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { isImportedScenario } from '../document/imported.ts';
@@ -137,7 +138,7 @@ export function withPane(picture: CaptionPicture, pane: PicturePane, isDrawn: bo
 
 /** True for a picture that replaces the whole cluster diagram, rather than being laid out by it. */
 export function isStandalonePicture({ show }: CaptionPicture): boolean {
-  return ['tracks', 'messages', 'rule', 'writes', 'election'].includes(show);
+  return STANDALONE_PICTURE_IDS.some((id) => id === show);
 }
 
 /** True for the scene of one Raft group's writes, with or without its elections. */

@@ -1,7 +1,7 @@
 import type { RegionId } from '../../model/ids.ts';
+import type { StoryDiagramId } from '../../model/picture.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { StoryDiagramId } from '../../scenario/library/catalogue.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import type { CommitHistoriesDiagramSubject } from './histories.ts';
 import { traceKindsFor } from './trace-kinds.ts';
