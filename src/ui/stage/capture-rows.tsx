@@ -7,10 +7,10 @@ import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { serverName, processName } from '../base/server-name.ts';
-import { labelFont, textWidth } from '../base/text-width.ts';
+import { firstTextThatFits, labelFont, textWidth } from '../base/text-width.ts';
 import { lateBacklogOf } from '../base/sink-trouble.ts';
 import { idleCaptureLabels } from './idle-capture.ts';
-import { subscriptionGapLabels, SubscriptionGapOverlay } from './subscription-gaps.tsx';
+import { spanFont, subscriptionGapLabels, SubscriptionGapOverlay } from './subscription-gaps.tsx';
 import { spanExtentOf } from './render-state.ts';
 import { usePage } from '../state/context.ts';
 import { isCourseLessonOpen } from '../state/lesson.ts';
@@ -52,7 +52,6 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
   const ref = refTo.process(process);
   const name = serverName(process);
   const spans = drawnSpansOfCapture(props, capture);
-  const slowestSpan = slowestSpanOf(props);
   const pad = Math.min(3.5 * layout.unit, lane.h / 8);
   const left = layout.isCompact ? 4 : 12 * layout.unit;
   const nameW = Math.min(lane.x - left, Math.max(66, 82 * layout.unit));
@@ -60,7 +59,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
   const zone = namesOf(frame).bareZone(capture.az);
   const isCutOff = zoneCutFault(frame.faults, capture.az) !== undefined;
   const canMend = health !== 'up' && frame.recovery === null;
-  const repairAction = health === 'down' ? 'restart' : 'resume';
+  const repairAction = repairActionOf(capture);
   const ownerLabel = owner ? words.owner : '';
   const role = health === 'up' ? ownerLabel : words.health[health];
   return (
@@ -99,13 +98,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
       {spans.map((own, i) => {
         const { span, how, gaps } = own;
         const [from, to] = spanExtentOf(span, props);
-        const range =
-          nameOfSpan(frame.tables?.catalogue, span.span) ?? words.range(span.startWords, span.endWords);
-        const isSlowest = how === 'copies' && span.span === slowestSpan;
-        const labelChoices = spanLabels(how, range, isSlowest, owner && i === 0, layout);
-        const text = labelChoices.find(
-          (each) => textWidth(each, labelFont(12.5, layout.unit, 600)) + 8 < to - from,
-        );
+        const { range, isSlowest, text } = spanLabelOf(props, own, owner && i === 0);
         const box = rect(from + 2, lane.y + pad, Math.max(6, to - from - 4), lane.h - 2 * pad);
         const hasWords = lane.h >= 16 && followedTxnRowsInSpan(props, own).length === 0;
         return (
@@ -143,6 +136,25 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
       )}
     </>
   );
+}
+
+export function repairActionOf({ health }: CaptureRow): 'restart' | 'resume' {
+  return health === 'down' ? 'restart' : 'resume';
+}
+
+/** Returns the name of a span's keys, whether it is the slowest span, and the longest label (`text`) that fits into its bar. */
+export function spanLabelOf(
+  props: StageRowProps,
+  { span, how }: ReturnType<typeof drawnSpansOfCapture>[number],
+  isFirstOfOwner: boolean,
+) {
+  const { frame, layout } = props;
+  const [from, to] = spanExtentOf(span, props);
+  const range =
+    nameOfSpan(frame.tables?.catalogue, span.span) ?? say.story.stage.range(span.startWords, span.endWords);
+  const isSlowest = how === 'copies' && span.span === slowestSpanOf(props);
+  const labels = spanLabels(how, range, isSlowest, isFirstOfOwner, layout);
+  return { range, isSlowest, text: firstTextThatFits(labels, spanFont(layout.unit), to - from - 8) };
 }
 
 /** Returns a span's labels, the longest first. On a phone, the owner's first span carries the label "owner". */

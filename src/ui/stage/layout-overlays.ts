@@ -1,13 +1,14 @@
 import { rect } from '../base/geometry.ts';
 import { drawingAreaOf } from '../base/drawing-area.ts';
 import { layoutSpans } from '../subjects/layout-spans.ts';
-import { drawnSpansOfCapture } from './capture-rows.tsx';
-import { spanSegmentsOf } from './subscription-gaps.tsx';
+import { drawnSpansOfCapture, repairActionOf, spanLabelOf } from './capture-rows.tsx';
+import { repairButtonSize } from './inline-repair-button.tsx';
+import { segmentLabelOf, spanFont, spanSegmentsOf } from './subscription-gaps.tsx';
 import { freeStripBelowZones, layoutStatusNotes, type ProcessNoteRow } from './layout-notes.ts';
 import { spanExtentOf } from './render-state.ts';
 import type { StageRowProps } from './stage-button.tsx';
 import { spansPictureAt } from '../subjects/spans.ts';
-import type { PeerRow } from '../../model/frame.ts';
+import type { CaptureRow, PeerRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import { textWidth } from '../base/text-width.ts';
@@ -16,15 +17,8 @@ import { say } from '../strings/index.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
 import { leaderRuleTagOf } from './zone-tags.ts';
 
-/** The greatest width of a span's label, which is centred in the span. */
-const SPAN_LABEL_MAX_PX = 170;
-const GAP_WORDS_PX = 240;
-/** The width of the button that restarts a capture. */
-const RESTART_BUTTON_PX = 90;
-const LEGEND_WIDTH_PX = 270;
-const KEY_WITH_STRIPES_PX = 330;
-/** The size kept free for the button that reconnects a zone. */
-const RECONNECT_BUTTON_PX = { w: 160, h: 22 };
+/** The space that is kept free beside a label or button. */
+const CLEARANCE_PX = 6;
 
 export type Overlays = ReturnType<typeof layoutOverlays>;
 
@@ -43,13 +37,14 @@ export function layoutOverlays(props: StageRowProps) {
   const late = frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
   const backlogs = isLogOpen ? applyBacklogLabels(late, column, layout) : [];
   const hasUnapplied = late.length > 0;
-  const keyBox = { ...strip, x: header.x + 2, w: hasUnapplied ? KEY_WITH_STRIPES_PX : LEGEND_WIDTH_PX };
+  const keyBox = { ...strip, x: header.x + 2, w: logLegendWidth(hasUnapplied) };
   const key =
-    isLogOpen && strip.h >= 14 && strip.w > 2 * LEGEND_WIDTH_PX ? [{ box: keyBox, hasUnapplied }] : [];
+    isLogOpen && strip.h >= 14 && strip.w > 2 * logLegendWidth(false) ? [{ box: keyBox, hasUnapplied }] : [];
+  const reconnect = repairButtonSize(say.story.stage.reconnect, layout.unit);
   const tags = bands.flatMap((band) =>
     zoneCutFault(frame.faults, band.zone.id) === undefined
       ? (leaderRuleTagOf(frame, layout, band)?.box ?? [])
-      : { x: header.x, y: band.box.y - 2, ...RECONNECT_BUTTON_PX },
+      : rect(header.x, band.box.y - 2, reconnect.w + 2 * CLEARANCE_PX, reconnect.h),
   );
   const fixed = [...tags, ...[...key, ...backlogs].map(({ box }) => box), ...(props.txns?.waitLabels ?? [])];
   // Read clients and the labels of their reads fill the strip below their zone's stores.
@@ -69,6 +64,20 @@ export function layoutOverlays(props: StageRowProps) {
   const viewSwitch = choice === null ? [] : [{ ...choice, x: strip.x + strip.w, w: layout.viewSwitchW + 10 }];
   const boxes = [...fixed, ...notes.map(({ box }) => box), ...cells, ...viewSwitch];
   return { log, key, backlogs, notes, boxes, isEmpty: !isLogOpen && notes.length === 0 };
+}
+
+/** Returns the width of `LogLegend`. In `.log-key`, a sample and the gaps around it take at most 2.6 em. */
+function logLegendWidth(hasUnapplied: boolean): number {
+  const { states, committed, unapplied } = say.causes.log;
+  const labels = [states.disk, states.memory, committed, ...(hasUnapplied ? [unapplied] : [])];
+  const font = { px: 11 };
+  return textWidth(labels.join(''), font) + labels.length * 2.6 * font.px;
+}
+
+/** Returns the width that the Restart or Resume button takes at the start of a capture's lane; 0 if the capture is up. */
+function repairRoomOf(capture: CaptureRow, unit: number): number {
+  if (capture.health === 'up') return 0;
+  return repairButtonSize(say.story.stage[repairActionOf(capture)], unit).w + 2 * CLEARANCE_PX;
 }
 
 const BACKLOG_PX = 14;
@@ -103,7 +112,8 @@ function captureRowsForStatusNotes(props: StageRowProps): ProcessNoteRow[] {
   return frame.captures.map((capture, row) => {
     const { process } = capture;
     const { x, y, w, h } = lane(row);
-    const laneBox = rect(subject.x + x + RESTART_BUTTON_PX, subject.y + y, w - RESTART_BUTTON_PX - 8, h);
+    const inset = Math.max(CLEARANCE_PX, repairRoomOf(capture, layout.unit));
+    const laneBox = rect(subject.x + x + inset, subject.y + y, w - inset - 8, h);
     const occupiedBoxes = columns.flatMap(({ holdings }, column) =>
       holdings[row] === null
         ? []
@@ -118,17 +128,22 @@ function belowTide(props: StageRowProps): ProcessNoteRow[] {
   return frame.captures.flatMap((capture, i) => {
     const strip = layout.lanes[i];
     if (strip === undefined) return [];
-    const pieces = drawnSpansOfCapture(props, capture).flatMap(({ span, gaps }) =>
-      spanSegmentsOf(gaps, spanExtentOf(span, props), props.axis),
+    const labels = drawnSpansOfCapture(props, capture).flatMap((own, index) =>
+      spanSegmentsOf(own.gaps, spanExtentOf(own.span, props), props.axis).map((piece) => ({
+        ...piece,
+        text:
+          own.gaps.length === 0
+            ? spanLabelOf(props, own, capture.owner && index === 0).text
+            : segmentLabelOf(piece, layout.unit),
+      })),
     );
-    const occupiedBoxes = pieces.map(({ from, to, gap }) => {
-      const w = Math.min(
-        to - from,
-        (gap === null ? SPAN_LABEL_MAX_PX : GAP_WORDS_PX) * Math.max(1, layout.unit),
-      );
+    // A label is centred in its segment.
+    const occupiedBoxes = labels.map(({ from, to, text = '' }) => {
+      const w = Math.min(to - from, textWidth(text, spanFont(layout.unit)) + 2 * CLEARANCE_PX);
       return rect((from + to - w) / 2, strip.y, w, strip.h);
     });
-    if (layout.isCompact && capture.health !== 'up') occupiedBoxes.push({ ...strip, w: RESTART_BUTTON_PX });
+    if (layout.isCompact && capture.health !== 'up')
+      occupiedBoxes.push({ ...strip, w: repairRoomOf(capture, layout.unit) });
     return { process: capture.process, strip, taken: occupiedBoxes };
   });
 }

@@ -1,6 +1,6 @@
 import type { SubscriptionGap } from '../../model/frame.ts';
 import type { Rect } from '../base/geometry.ts';
-import { labelFont, textWidth } from '../base/text-width.ts';
+import { firstTextThatFits, type Font, labelFont } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import type { StageRenderState } from './render-state.ts';
 import { rectStyle } from './stage-button.tsx';
@@ -59,6 +59,16 @@ export function subscriptionGapLabels(gap: SubscriptionGap | null): readonly str
   return [`✕ ${reasonText} · ${words.again}`, `✕ ${reasonText}`, reasonText, `✕ ${words.ended}`, '✕'];
 }
 
+/** The font of the labels on a span's bar. */
+export function spanFont(unit: number): Font {
+  return labelFont(12.5, unit, 600);
+}
+
+/** Returns the longest label that fits into a segment of a span; undefined if none does. */
+export function segmentLabelOf({ from, to, gap }: Piece, unit: number): string | undefined {
+  return firstTextThatFits(subscriptionGapLabels(gap), spanFont(unit), to - from - 6);
+}
+
 interface GapsProps extends Pick<StageRenderState, 'axis' | 'layout'> {
   readonly gaps: readonly SubscriptionGap[];
   /** The rectangle of the whole span. */
@@ -68,7 +78,6 @@ interface GapsProps extends Pick<StageRenderState, 'axis' | 'layout'> {
 
 /** An overlay on a span's bar that marks the keys without a subscription. Clicks pass through to the span. */
 export function SubscriptionGapOverlay({ gaps, box, hasWords, axis, layout }: GapsProps) {
-  const font = labelFont(12.5, layout.unit, 600);
   return spanSegmentsOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (
     <span
       key={from}
@@ -78,7 +87,7 @@ export function SubscriptionGapOverlay({ gaps, box, hasWords, axis, layout }: Ga
       data-parts={`subscription:${gap?.state ?? 'live'}`}
       style={rectStyle({ ...box, x: from, w: to - from })}
     >
-      {hasWords && subscriptionGapLabels(gap).find((each) => textWidth(each, font) + 6 < to - from)}
+      {hasWords && segmentLabelOf({ from, to, gap }, layout.unit)}
     </span>
   ));
 }
