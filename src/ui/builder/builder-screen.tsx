@@ -18,7 +18,7 @@ import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
 import { UndoButtons } from '../widgets/undo-buttons.tsx';
-import { cssScaleUnitStyle, useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
+import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ScenarioJsonDialog } from './dialogs.tsx';
@@ -78,8 +78,6 @@ function Header() {
   const page = usePage();
   const { session } = useBuilder();
   const [showsJson, setShowsJson] = useState(false);
-  // A narrow header has no room for the builder's tools, which then get a row of their own.
-  const isWide = useWindowSize().w >= 1_000;
   const strings = say.builder;
   const startFrom = (id: string) => {
     const preset = PRESETS.find((each) => each === id);
@@ -93,7 +91,7 @@ function Header() {
   const tools = (
     <>
       <select
-        className="field w-[112px]"
+        className="field max-w-40 field-sizing-content"
         aria-label={strings.startFrom}
         value=""
         onChange={({ target }) => startFrom(target.value)}
@@ -136,11 +134,8 @@ function Header() {
           </Button>
         }
       >
-        {isWide && tools}
+        {tools}
       </HeaderBar>
-      {!isWide && (
-        <div className="flex shrink-0 flex-wrap gap-1 border-b border-line bg-panel px-2 py-1">{tools}</div>
-      )}
       {showsJson && <ScenarioJsonDialog onClose={() => setShowsJson(false)} />}
     </>
   );

@@ -18,15 +18,7 @@ import { say } from '../strings/index.ts';
 import { Button } from '../widgets/controls.tsx';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { useWindowSize } from '../widgets/use-display-mode.ts';
 import './course.css';
-
-/** The width in pixels of one course step's button in the header. */
-const STEP_BUTTON_PX = 92;
-/** The extra width that the title of a series of lessons needs beyond the minimum that the header reserves for a title. */
-const LONGER_TITLE_PX = 130;
-/** The width of the header without the step buttons. If the window is too narrow for both, the buttons get a row of their own. */
-const HEADER_WIDTH_PX = 690;
 
 const ClaimsTable = lazyWithPrefetch(async () => (await import('./claims/claims-table.tsx')).ClaimsTable);
 
@@ -44,24 +36,16 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
   const isEmbedded = useUi(({ embed }) => embed !== null);
   const steps = stepsOf(page, design);
   const step = screen.kind === 'claims' ? steps.length : screen.step;
-  const stepsWidthPx = steps.length * STEP_BUTTON_PX;
-  const isInHeader = useWindowSize().w >= HEADER_WIDTH_PX + stepsWidthPx && !isEmbedded;
   const nextStep = steps[step];
   const next = nextStep
     ? { ...nextStep, label: say.paths.nextStep(nextStep.label) }
     : wayAfterPath(page, design, isEmbedded);
-  const title =
-    isInHeader && design !== 'basics' ? say.paths.of(lessonPathName(design)) : lessonPathName(design);
+  const name = lessonPathName(design);
   const copyClaims = screen.kind === 'claims' && (
     <WayButton label={say.header.copyLink} open={() => void page.copyLink(screen)} className="btn btn-ink" />
   );
   const stepButtons = (
-    <div
-      className="course-steps"
-      data-path={design}
-      data-path-step={step}
-      data-row={!isInHeader || undefined}
-    >
+    <div className="course-steps" data-path={design} data-path-step={step} data-row={isEmbedded || undefined}>
       <Steps design={design} step={step} steps={steps} />
       <Button look="ghost" data-path-next="" aria-label={next.label} title={next.label} onClick={next.open}>
         <ChevronRight size={15} aria-hidden="true" />
@@ -70,17 +54,18 @@ export function CourseStepScreen({ screen }: { screen: CourseScreen }) {
   );
   return (
     <>
-      {!isEmbedded && (
+      {isEmbedded ? (
+        stepButtons
+      ) : (
         <HeaderBar
-          title={title}
+          title={design === 'basics' ? name : say.paths.of(name)}
+          briefTitle={name}
           hasLink={copyClaims === false}
           link={copyClaims}
-          ownPx={stepsWidthPx + LONGER_TITLE_PX}
         >
-          {isInHeader && stepButtons}
+          {stepButtons}
         </HeaderBar>
       )}
-      {!isInHeader && stepButtons}
       {screen.kind === 'path' ? (
         <StepLesson screen={screen} next={next} />
       ) : (

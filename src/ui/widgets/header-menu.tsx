@@ -1,5 +1,4 @@
 import { RELEASE_NAME } from '../../model/release.ts';
-import type { RankedItem } from '../base/fitting.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { fingerprint } from '../strings/format.ts';
@@ -26,7 +25,7 @@ export function HeaderMenu({
     hex: state.shown?.fingerprint ?? '',
   }));
   const words = say.header;
-  const rows: readonly Omit<HeaderControl, keyof RankedItem>[] = [
+  const rows: readonly HeaderControl[] = [
     { id: 'stories', words: say.stories.title, hint: 'G', run: () => store.setState({ dialog: 'stories' }) },
     { id: 'bugs', words: say.stories.bugs, run: () => store.setState({ dialog: 'bugs' }) },
     ...controls,
