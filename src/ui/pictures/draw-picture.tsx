@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { ReactElement } from 'react';
 import type { DrawingArea } from '../base/drawing-area.ts';
 import type { PictureData } from '../subjects/picture.ts';
 import { AccountsPicture } from './accounts-picture.tsx';
@@ -17,7 +17,7 @@ import {
 import { SinkPicture } from './sink-picture.tsx';
 import { SpansPicture } from './spans-picture.tsx';
 
-export function drawPicture(picture: PictureData, area: DrawingArea): ReactNode {
+export function drawPicture(picture: PictureData, area: DrawingArea): ReactElement {
   switch (picture.is) {
     case 'accounts':
       return <AccountsPicture picture={picture} />;
