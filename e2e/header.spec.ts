@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { expect, open, painted, pause, test } from './helpers.ts';
+import { expect, freshTest as test, open, painted, pause } from './helpers.ts';
 
 const WIDTHS = [1440, 1200, 1024, 900, 700, 560, 390];
 
