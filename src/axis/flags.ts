@@ -118,5 +118,6 @@ function blankPlace<P extends Pole>(
       .filter((textX) => spans.every(([from, to]) => from === to || to <= textX || from >= textX + w))
       .map((textX) => ({ text: '', w, lane, textX })),
   );
-  return least(places, ({ textX }) => Math.max(textX - x, x - textX - w));
+  // Two blank flags back to back look like one, so of equally near places the right of the pole wins.
+  return least(places, ({ textX }) => Math.max(textX - x, x - textX - w + 0.5));
 }

@@ -29,6 +29,6 @@ export function placeCommandFlags(
     textsOf: ({ name }) => [name],
     measure: (text) => PADDING_PX + textWidth(text, FONT),
   });
-  const topLane = Math.max(...flags.map(({ lane }) => lane));
-  return flags.map((flag) => ({ ...flag, top: (topLane - flag.lane) * LANE_PX }));
+  const usedLanes = [...new Set(flags.map(({ lane }) => lane))].sort((a, b) => b - a);
+  return flags.map((flag) => ({ ...flag, top: usedLanes.indexOf(flag.lane) * LANE_PX }));
 }
