@@ -3,7 +3,7 @@ import { expect, freshTest as test, open, painted, pause } from './helpers.ts';
 
 const WIDTHS = [1440, 1200, 1024, 900, 700, 560, 390];
 
-/** Resizes the window, and describes the header in the first frame after that and a few frames later. */
+/** Resizes the window, and watches the header in the frames after that. `looks` has each different state that was painted. */
 async function resized(page: Page, width: number) {
   const watcher = await page.evaluateHandle(() => {
     const header = document.querySelector<HTMLElement>('.page-header')!;
@@ -12,14 +12,19 @@ async function resized(page: Page, width: number) {
     const watch = async () => {
       await new Promise((resolve) => addEventListener('resize', resolve, { once: true }));
       await new Promise(requestAnimationFrame);
-      const first = describe();
-      let laterChanges = 0;
-      const observer = new MutationObserver(() => laterChanges++);
+      const looks = new Set([describe()]);
+      // Chromium loads the fonts again when the window crosses a breakpoint, and each load rightly starts one more fit.
+      let [fits, fontLoads] = [0, 0];
+      document.fonts.addEventListener('loadingdone', () => fontLoads++);
+      const observer = new MutationObserver(() => fits++);
       observer.observe(header, { subtree: true, childList: true });
-      for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+      for (let i = 0; i < 5; i++) {
+        await new Promise(requestAnimationFrame);
+        looks.add(describe());
+      }
       observer.disconnect();
       const overflowPx = header.scrollWidth - header.clientWidth;
-      return { first, last: describe(), laterChanges, overflowPx, titlePx: title.offsetWidth };
+      return { looks: [...looks], isStill: fits <= fontLoads, overflowPx, titlePx: title.offsetWidth };
     };
     return { seen: watch() };
   });
@@ -34,19 +39,14 @@ for (const hash of ['#/ddl-every-kind?t=1s', '#/design/undo/2', '#/new'])
     await pause(page);
     await page.addStyleTag({ content: '.page-header :is(button, select) { letter-spacing: 0.15em }' });
     await painted(page);
-    const byWidth = new Map<number, string>();
+    const byWidth = new Map<number, string | undefined>();
     for (const width of [...WIDTHS, ...WIDTHS.toReversed().slice(1)]) {
-      const { first, last, laterChanges, overflowPx, titlePx } = await resized(page, width);
-      expect({ width, last, laterChanges, overflowPx }).toEqual({
-        width,
-        last: first,
-        laterChanges: 0,
-        overflowPx: 0,
-      });
-      expect(titlePx).toBeGreaterThan(60);
+      const { titlePx, ...seen } = await resized(page, width);
       // The header is the same whether the window grew or shrank to this width.
-      expect(last).toBe(byWidth.get(width) ?? last);
-      byWidth.set(width, last);
+      const look = byWidth.get(width) ?? seen.looks[0];
+      expect(seen, `at ${width} px`).toEqual({ looks: [look], isStill: true, overflowPx: 0 });
+      expect(titlePx).toBeGreaterThan(60);
+      byWidth.set(width, look);
     }
     expect(byWidth.get(390)).not.toBe(byWidth.get(1440));
   });
