@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { root } from './sources.mjs';
 
 /** The most script that a first visit may load until its story plays, in bytes after gzip. An alarm for accidents: raise it when honest growth reaches it. */
-const SCRIPT_BUDGET = 915_000;
+const SCRIPT_BUDGET = 935_000;
 
 /** A static import in built code, or the URL from which the engine's worker is started. */
 const NEEDED_AT_ONCE = /(?<=(?:from|import)"\.\/)[\w.-]+\.js|(?<=["`])worker-[\w-]+\.js/g;

@@ -3,7 +3,7 @@ import { least, range } from 'd3-array';
 /** A label that began closer than this to an earlier pole would seem to belong to that pole. */
 const FOREIGN_POLE_PX = 40;
 
-export interface Pole {
+interface Pole {
   readonly x: number;
   /** Flags of a higher rank choose their places first. The default is 0. */
   readonly rank?: number;
