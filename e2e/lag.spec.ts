@@ -54,7 +54,7 @@ test('the chain reaches into the store, and a slow link is shown and not blamed'
 for (const [process, root] of [
   ['capture-b', 'capture B is down'],
   ['pd-1', 'pd-1 is down'],
-  ['r-store-101', 'downstream store 101 is down'],
+  ['r-store-101', 'the downstream store is down'],
 ] as const)
   test(`badge, bar and inspector agree after ${process} is killed`, async ({ page }) => {
     await openAt(page, 'first-light', '3s');

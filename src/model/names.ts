@@ -35,6 +35,7 @@ export const nameWordsEn = {
   numberedZone: (number: string) => `AZ ${number}`,
   unknownZone: (id: ZoneId) => `zone ${id}`,
   downstream: (server: string) => `downstream ${server}`,
+  firstDownstreamStore: 'the downstream store',
   computeNode: (number: string, cluster: string) => `node ${number} of “${cluster}”`,
   account: (account: number | string) => `account ${account}`,
   fullTs: formatTs,
@@ -102,6 +103,8 @@ export function zoneDisplayName({ name }: Pick<ZoneRow, 'name'>, words: NameWord
 export function processDisplayName(id: ProcessId, words: NameWords): string {
   const [, cluster, node] = /^(.+)-compute-(\d+)$/.exec(id) ?? [];
   if (cluster !== undefined && node !== undefined) return words.computeNode(node, cluster);
+  // The cluster diagram draws the downstream cluster as one bar, and it usually has one store, so a number would name nothing on screen.
+  if (id === 'r-store-101') return words.firstDownstreamStore;
   return /^r-(?:store|capture)-/.test(id)
     ? words.downstream(briefProcessName(id.slice('r-'.length)))
     : briefProcessName(id);

@@ -83,7 +83,7 @@ test('a transfer that hangs is listed, and keeps its cause when PD gives up', ()
 
 test('downstream has the name that the stage gives it, and a speed is no odd fraction', () => {
   expect(momentOf('a-store-dies', 2.2, '2s pause process=r-store-101').tell().plain).toMatch(
-    /^You paused downstream store 101\./,
+    /^You paused the downstream store\./,
   );
   expect([0.3, 0.25].map(say.story.transport.at)).toEqual(['0.3× speed', '¼ speed']);
 });

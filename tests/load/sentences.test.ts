@@ -59,7 +59,7 @@ test('the page tells of a higher load, its backlog, and how long that took to dr
   expect(sentence()).toMatch(/The sink is draining its backlog\.$/);
   while (engine.frame().outcome.delivery[0]?.cause !== null) engine.advance(engine.at + 100_000);
   const took = ((engine.at - repairedAt) / US_PER_S).toFixed(1);
-  expect(sentence()).toBe(`You repaired the disk of downstream store 101. Catching up took ${took} s.`);
+  expect(sentence()).toBe(`You repaired the disk of the downstream store. Catching up took ${took} s.`);
   engine.advance(engine.at + US_PER_S);
   expect(engine.frame().sinkBacklogs[0]?.latePeriods.length).toBeGreaterThan(1);
   expect(sentence()).toContain(`Catching up took ${took} s.`);

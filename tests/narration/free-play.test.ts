@@ -163,8 +163,8 @@ test.each([
   ['cut-link from=az:az-1 to=az:az-2', 'partitioned AZ 1 from AZ 2', 'healed the link between AZ 1 and AZ 2'],
   [
     'slow-disk process=r-store-101',
-    'slowed the disk of downstream store 101',
-    'repaired the disk of downstream store 101',
+    'slowed the disk of the downstream store',
+    'repaired the disk of the downstream store',
   ],
 ])('the fault %s and its end have verbs of their own', (fault, begun, ended) => {
   const clicks = [`2s fault id=f fault=${fault}`, '2.5s heal id=f'];

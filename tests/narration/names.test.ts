@@ -71,7 +71,8 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
 });
 
 test.each<[Statement, string, string]>([
-  [['do.kill', 'r-store-101'], 'kill r-store-101', 'kill downstream store 101'],
+  [['do.kill', 'r-store-101'], 'kill r-store-101', 'kill the downstream store'],
+  [['do.kill', 'r-store-102'], 'kill r-store-102', 'kill downstream store 102'],
   [['do.kill-zone', 'az-1'], 'take zone az-1 down', 'take AZ 1 down'],
   [['do.label-store', 1, 'new'], 'label store 1 with zone new', 'label store 1 with zone new'],
   [

@@ -25,7 +25,7 @@ test.each([
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
     ['3s fault id=f fault=stall-disk process=r-store-101'],
-    'downstream store 101. Changefeed cf-1 is waiting for a fault to be healed.',
+    'the downstream store. Changefeed cf-1 is waiting for a fault to be healed.',
   ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
   expect(sentenceAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);

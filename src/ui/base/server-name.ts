@@ -4,7 +4,7 @@ import { processDisplayName, briefProcessName } from '../../model/names.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** Returns a process's display name in the page's language: "store 3", "downstream store 101". */
+/** Returns a process's display name in the page's language: "store 3", "the downstream store". */
 export function processName(process: ProcessId): string {
   return processDisplayName(process, say.names);
 }
