@@ -153,6 +153,29 @@ function standInForPanes(page: ConstructorParameters<typeof BuilderSession>[0]) 
   return () => builder?.session ?? null;
 }
 
+/** Returns a page's clock, which advances by one animation frame at each `step`. */
+function steppedClock() {
+  let now = 0;
+  let onFrame: (() => void) | null = null;
+  const environment: PageHost['environment'] = {
+    cores: () => 2,
+    now: () => now,
+    isHeld: () => true,
+    requestFrame(callback) {
+      onFrame = callback;
+      return 1;
+    },
+    cancelFrame() {
+      onFrame = null;
+    },
+  };
+  const step = () => {
+    now += FRAME_MS;
+    onFrame?.();
+  };
+  return { environment, step };
+}
+
 /** Clicks an action button as it reads now. */
 function clickButton(controller: Controller, id: ActionButtonVerbId): Promise<void> {
   const button = allActionButtonVerbs(controller.store.getState()).find((verb) => verb.id === id);
@@ -179,8 +202,7 @@ export async function openTab(
   // The page is on no published site.
   vi.stubGlobal('document', { querySelector: () => null });
   vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
-  let now = 0;
-  let onFrame: (() => void) | null = null;
+  const clock = steppedClock();
   const store = createUiStore(initial);
   const worker = startWorker((error) => page.crashed(error));
   const { page, opener } = createPage({
@@ -193,18 +215,7 @@ export async function openTab(
     startEngine: () => worker,
     ...engines,
     openDatabase: () => Promise.reject(new Error('this page has no SQLite')),
-    environment: {
-      cores: () => 2,
-      now: () => now,
-      isHeld: () => true,
-      requestFrame(callback) {
-        onFrame = callback;
-        return 1;
-      },
-      cancelFrame() {
-        onFrame = null;
-      },
-    },
+    environment: clock.environment,
   });
   const { controller } = page;
   const { address } = opener;
@@ -274,8 +285,7 @@ export async function openTab(
     link: async () => valueOf(await page.link()),
     lessonLink: async () => valueOf(await writeAddress(await addressAsLesson(page))),
     frame: async () => {
-      now += FRAME_MS;
-      onFrame?.();
+      clock.step();
       await controller.idle();
     },
   };
