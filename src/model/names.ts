@@ -1,4 +1,5 @@
 import { nameOfSpan } from './catalogue.ts';
+import { zoneOfEndpoint } from './fault-targets.ts';
 import type { Frame, ZoneRow } from './frame.ts';
 import type { LinkEnd, PeerId, ProcessId, ProcessList, RegionId, StoreId, ZoneId } from './ids.ts';
 import { parseRecordKey } from './record-key.ts';
@@ -42,17 +43,10 @@ export const nameWordsEn = {
 };
 export type NameWords = typeof nameWordsEn;
 
-const ZONE_PREFIX = 'az:';
-
-/** Returns the zone that an end of a link such as `az:az-1` stands for; null for a process. */
-export function zoneOfLinkEnd(end: LinkEnd): ZoneId | null {
-  return end.startsWith(ZONE_PREFIX) ? end.slice(ZONE_PREFIX.length) : null;
-}
-
 /** The names that scripts get from the command line, the package and `window.raftide`. They are part of the stable interface. */
 export const RAW_IDS: Names = {
   process(id) {
-    const zone = zoneOfLinkEnd(id);
+    const zone = zoneOfEndpoint(id);
     return zone === null ? id : RAW_IDS.zone(zone);
   },
   store: (id) => `store ${id}`,
@@ -76,7 +70,7 @@ export function displayNames(run: NamedRun, words: NameWords): Names {
   return {
     ...RAW_IDS,
     process(id) {
-      const zoneId = zoneOfLinkEnd(id);
+      const zoneId = zoneOfEndpoint(id);
       return zoneId === null ? processDisplayName(id, words) : zone(zoneId);
     },
     zone,

@@ -1,5 +1,6 @@
 import { processOfCapture, type ProcessId, type ZoneId } from '../../model/ids.ts';
-import { zoneOfLinkEnd, type Names, type NamedRun } from '../../model/names.ts';
+import { zoneOfEndpoint } from '../../model/fault-targets.ts';
+import type { Names, NamedRun } from '../../model/names.ts';
 import { storeIdOf, processName } from '../base/server-name.ts';
 import { namesOf } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
@@ -12,7 +13,7 @@ export function linkedNames(run: NamedRun): Names {
   return {
     ...names,
     process(id) {
-      const zoneId = zoneOfLinkEnd(id);
+      const zoneId = zoneOfEndpoint(id);
       return zoneId === null ? processLink(id) : zone(zoneId);
     },
     store: (id) => marked`[[store:${id}|${names.store(id)}]]`,
