@@ -76,7 +76,7 @@ function resolve(file, specifier) {
  * @param {ReadonlyMap<string, readonly string[]>} edges
  * @returns {string[][]} each as a path that closes on its first file
  */
-export function findCycles(edges) {
+function findCycles(edges) {
   /** @type {Map<string, 'open' | 'done'>} */
   const state = new Map();
   /** @type {string[]} */

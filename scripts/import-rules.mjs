@@ -279,7 +279,7 @@ export function folderOf(file) {
  * @param {string} pattern folder (`…/`), file, or either with `*` for one segment
  * @param {string} file
  */
-export function covers(pattern, file) {
+function covers(pattern, file) {
   const wanted = pattern.split('/');
   const got = file.split('/');
   const isFolder = wanted.at(-1) === '';

@@ -177,6 +177,7 @@ async function quickSteps() {
 async function longSteps() {
   await staticCheck('format', 'node_modules/oxfmt/bin/oxfmt', '--check');
   await lint('--type-aware');
+  await staticCheck('unused code', 'node_modules/knip/bin/knip.js', '--no-progress');
   await types('engine');
   await types('app');
   return build();

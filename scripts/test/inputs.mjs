@@ -4,7 +4,7 @@ import { parseSync } from 'vite';
 /** Finds the files and environment variables that a test can read, from the source of the modules that it loads. */
 
 /** The path prefix that matches every file of the project. */
-export const EVERYTHING = '';
+const EVERYTHING = '';
 
 const CODE = /\.(tsx?|m?js)$/;
 const SPAWNS = new Set(['node:child_process', 'node:worker_threads']);

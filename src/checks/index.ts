@@ -10,14 +10,12 @@ import { STREAM_CHECKS } from './streaming/index.ts';
 export { SharedCheckState } from './shared/shared-state.ts';
 export { CopyOnWriteNumbers } from './shared/copy-on-write.ts';
 export type { RegionColumn, RegionStateTable } from './shared/region-state-table.ts';
-export type { KeyIdTable } from './shared/key-table.ts';
 export type {
   TargetBacklog,
   Check,
   CheckInfo,
   CheckSpec,
   KeyComparison,
-  ReportViolation,
   TargetComparison,
   Violation,
 } from './check.ts';

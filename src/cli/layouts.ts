@@ -83,7 +83,7 @@ async function layouts(args: Args, io: Io, deps: CliDependencies): Promise<Resul
   return ok(report.ok ? 0 : 1);
 }
 
-export async function runLayouts(
+async function runLayouts(
   plan: LayoutsPlan,
   threads: number,
   deps: CliDependencies,

@@ -33,37 +33,37 @@ export interface RuleDemonstrationTask {
 }
 
 /** A task that does one run of a hunt. */
-export interface HuntTask {
+interface HuntTask {
   readonly kind: 'hunt';
   readonly job: HuntJob;
 }
 
 /** A task that does one run of a cluster layout, for `layouts`. */
-export interface LayoutTask {
+interface LayoutTask {
   readonly kind: 'layout';
   readonly job: LayoutJob;
 }
 
 /** A task that runs one point of a trade-off curve, for `vary`. */
-export interface TradeOffPointTask {
+interface TradeOffPointTask {
   readonly kind: 'point';
   readonly scenario: ScenarioDoc;
 }
 
 /** A task that simulates one candidate of a search for mitigations, for `tries`. */
-export interface MitigationTask extends AssistantTask {
+interface MitigationTask extends AssistantTask {
   readonly kind: 'mitigation';
 }
 
 /** A task that runs one benchmark of the Raft core. */
-export interface RaftBenchTask {
+interface RaftBenchTask {
   readonly kind: 'raft-bench';
   readonly row: string;
   readonly runs: number;
 }
 
 /** The result of one seed of a sweep. An error means that the cluster cannot be built. */
-export type SweepSeedResult = Result<SeedTrialResult>;
+type SweepSeedResult = Result<SeedTrialResult>;
 
 /** The result of one run for the `exhibit` command, with the ids of the violated checks. */
 export type RuleDemonstrationResult = Result<RuleOffRunResult>;

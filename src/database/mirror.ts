@@ -7,7 +7,7 @@ import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { Table } from '../model/table-row.ts';
 
 /** The most rows that a query returns, so that a query without LIMIT does not fill the page. */
-export const ROWS_MAX = 200;
+const ROWS_MAX = 200;
 
 /**
  * Matches statements that only read. `query_only` protects the rows but not the connection: BEGIN, DETACH or a PRAGMA would break all that

@@ -11,7 +11,7 @@ import type { ExpectationStatement, RefusalStatement } from '../model/words/refu
 export type FaultParams = Readonly<Record<string, string | number>>;
 
 /** The facts about the simulated world that a fault needs to compute its effects. */
-export interface FaultWorld {
+interface FaultWorld {
   readonly zones: readonly ZoneId[];
 }
 

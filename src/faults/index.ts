@@ -15,7 +15,7 @@ import { stallDiskFault } from './stall-disk.ts';
 import { stallLaneFault } from './stall-lane.ts';
 import { targetErrorFault } from './target-error.ts';
 
-export type { FaultKind, FaultParam, FaultParams, FaultWorld } from './fault.ts';
+export type { FaultKind, FaultParam, FaultParams } from './fault.ts';
 
 /**
  * The catalogue of faults: conditions that hold until they are healed. A crash or a pause happens once and is an

@@ -49,7 +49,7 @@ export function englishWriteUp(plan: WriteUpPlan): Result<{ text: string; outcom
   });
 }
 
-export function englishFor({ title }: ScenarioDoc): WriteUpLanguage {
+function englishFor({ title }: ScenarioDoc): WriteUpLanguage {
   return {
     tag: 'en',
     title,

@@ -143,7 +143,7 @@ export function nameOfSpan(catalogue: Catalogue | undefined, span: string): stri
   return span === `[t${id}_r0, t${id + 1}_r0)` ? table.name : `${table.name} ${span}`;
 }
 
-export function jobTouchesTable({ before, after }: DdlJob, id: number): boolean {
+function jobTouchesTable({ before, after }: DdlJob, id: number): boolean {
   return before?.id === id || after?.id === id;
 }
 

@@ -29,7 +29,7 @@ export interface Cause {
 }
 
 /** What can end a wait, each classified as a timer, a step in progress, or an action that somebody must take. */
-export const WAIT_END_KINDS = {
+const WAIT_END_KINDS = {
   election: 'timer',
   'pd-election': 'timer',
   lease: 'timer',

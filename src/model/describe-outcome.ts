@@ -219,7 +219,7 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
 }
 
 /** Describes a changefeed that is not keeping up: its state, since when, and why. */
-export function describeStuckChangefeed(
+function describeStuckChangefeed(
   { id, state, lagMs, lacking, sinceMs, why, restarts }: Delivery,
   name: ReplicationTargetName = ['name.changefeed', id],
 ): OutcomeStatement[] {

@@ -26,7 +26,7 @@ export const RECOVERY_WATERMARK_KINDS = [
   'checkpoint',
   'syncpoint',
 ] as const;
-export type RecoveryWatermarkKind = (typeof RECOVERY_WATERMARK_KINDS)[number];
+type RecoveryWatermarkKind = (typeof RECOVERY_WATERMARK_KINDS)[number];
 
 export const DRILL_RECOVERY_METHODS = ['nothing', 'undo', 'flashback', 'redo', 'switchover'] as const;
 export type DrillRecoveryMethod = (typeof DRILL_RECOVERY_METHODS)[number];

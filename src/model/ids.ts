@@ -1,11 +1,11 @@
 /** Ids of the simulated world. Regions, peers and stores are numbers as in TiKV; processes are named. */
 
 // The brands exist only for the compiler. `stripInternal` empties them in the package's declarations, where both ids are then `number`.
-export type RegionBrand = {
+type RegionBrand = {
   /** @internal */
   readonly brand: 'RegionId';
 };
-export type StoreBrand = {
+type StoreBrand = {
   /** @internal */
   readonly brand: 'StoreId';
 };

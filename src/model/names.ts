@@ -85,7 +85,7 @@ export function displayNames(run: NamedRun, words: NameWords): Names {
 }
 
 /** Matches the default name of a zone, in any release's spelling, and captures its number. */
-export const NUMBERED_ZONE = /^(?:AZ|Data centre|Zone) (\d+)$/;
+const NUMBERED_ZONE = /^(?:AZ|Data centre|Zone) (\d+)$/;
 
 /** Returns a zone's display name. A default name, such as "Zone 1" in a saved document, is translated; any other name is kept. */
 export function zoneDisplayName({ name }: Pick<ZoneRow, 'name'>, words: NameWords): string {

@@ -78,7 +78,7 @@ export interface Safety {
 }
 
 /** True if a run proves nothing: no check judged it, or the memory budget stopped it before its end. */
-export function isInconclusive({ notJudged }: Outcome): boolean {
+function isInconclusive({ notJudged }: Outcome): boolean {
   return notJudged.some(({ why }) => why === 'idle' || why === 'memory');
 }
 

@@ -10,7 +10,7 @@ import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
 import type { TriesComparison } from './tries.ts';
 
 /** The argument of `raftide.tries`. Its times take the same forms as that of `seek`. */
-export interface WantedTries {
+interface WantedTries {
   readonly at: string | number;
   /** The remedies to compare, each written as for `--try`. Without it, Raftide searches for remedies. */
   readonly tries?: readonly string[];

@@ -265,7 +265,7 @@ export interface Detection {
   readonly metrics: readonly { readonly name: string; readonly shows: MetricSignal }[];
 }
 
-export interface FiredAlert {
+interface FiredAlert {
   readonly at: SimTime;
   readonly alert: string;
   readonly expr: string;

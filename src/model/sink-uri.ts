@@ -22,7 +22,7 @@ export type SinkKind = SinkSpec['kind'];
 export type SinkOf<K extends SinkKind> = Extract<SinkSpec, { readonly kind: K }>;
 
 /** The downstream TiKV cluster. */
-export interface TikvTarget {
+interface TikvTarget {
   readonly kind: 'tikv';
 }
 

@@ -26,7 +26,7 @@ export interface SorterView {
   readonly isSql: boolean;
 }
 
-export interface SorterCommit {
+interface SorterCommit {
   readonly ts: Ts;
   readonly isTxn: boolean;
   readonly rows: readonly SorterRow[];

@@ -69,7 +69,7 @@ export interface TxnStep {
   readonly locked?: { readonly key: string; readonly count: number; readonly kept: 'memory' | 'log' };
 }
 
-export interface TxnWait {
+interface TxnWait {
   readonly key: string;
   readonly holderTs: Ts;
   readonly from: SimTime;
@@ -78,7 +78,7 @@ export interface TxnWait {
   readonly deadlockAt: SimTime | null;
 }
 
-export interface LostLock {
+interface LostLock {
   readonly at: SimTime;
   readonly key: string;
   readonly store: StoreId;

@@ -46,7 +46,7 @@ export interface Caveat {
  * - `rest`: the run should have come to rest, and did not.
  * - `check`: a check gave up, or could not compare the target of a changefeed that is stuck.
  */
-export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
+const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
 export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
 /** True if this warning reports the loss of acknowledged writes themselves, not of their copies in a changefeed's target. */
@@ -62,7 +62,7 @@ export interface CausingCommand {
   readonly says: ActionStatement;
 }
 
-export const REPORTED_KEYS_MAX = 100;
+const REPORTED_KEYS_MAX = 100;
 
 /** Returns the first {@link REPORTED_KEYS_MAX} of the given keys in sorted order. */
 export function firstKeysSorted(keys: Iterable<string>): readonly string[] {

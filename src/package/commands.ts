@@ -57,7 +57,7 @@ import { isPreset, presetLayout, DEFAULT_PRESETS } from '../scenario/layouts/pre
 export type Scenario = string | object;
 
 /** Changes to a scenario, equivalent to the flags `--set`, `--on`, `--off`, `--do`, `--until` and `--timers`. */
-export interface Overrides extends Partial<VariantChanges> {
+interface Overrides extends Partial<VariantChanges> {
   /**
    * The set of timeouts and intervals to switch to: production or fast. It is applied first, so the times in the other overrides are not
    * rescaled.

@@ -44,7 +44,7 @@ export function transitionOf(change: AnyConfChange): 'simple' | 'joint-auto-leav
 }
 
 /** True if the change only asks to leave the joint configuration. */
-export function isLeaveJoint(change: AnyConfChange): boolean {
+function isLeaveJoint(change: AnyConfChange): boolean {
   return change.v === 2 && change.changes.length === 0 && change.transition === 'auto';
 }
 
@@ -207,7 +207,7 @@ class Edit {
 }
 
 /** Asserts the invariants that every configuration must satisfy. */
-export function checkInvariants(config: MemberConfig): void {
+function checkInvariants(config: MemberConfig): void {
   for (const id of config.learnersNext) {
     assert(config.outgoing.includes(id), `${id} is in learnersNext but not in the outgoing half`);
     assert(!config.learners.includes(id), `${id} is in learnersNext and in learners`);

@@ -56,7 +56,7 @@ export const RULE_IDS: readonly RuleId[] = [
 ];
 
 /** For each {@link RuleId}, whether the rule is on. These are plain booleans, because the hot path reads them. */
-export interface Rules {
+interface Rules {
   readonly commitOwnTerm: boolean;
   readonly voteAfterPersist: boolean;
   readonly ackAfterPersist: boolean;
@@ -73,10 +73,10 @@ export interface Rules {
 }
 
 /** How linearizable reads are confirmed: by a quorum of heartbeats, or by trusting the leader lease. */
-export type ReadOnlyOption = 'safe' | 'lease-based';
+type ReadOnlyOption = 'safe' | 'lease-based';
 
 /** The part of the configuration that is specific to one peer. */
-export interface PeerConfig {
+interface PeerConfig {
   /** This peer's id, a positive number. */
   readonly id: PeerId;
   /** The random stream for election timeouts. It belongs to this peer and is cloned with it. */

@@ -40,7 +40,7 @@ export function hup(r: Raft, kind: CampaignKind): void {
  * True if a committed membership change follows `applied`. Campaigning with the old configuration while other peers already use the new one
  * could elect two leaders.
  */
-export function hasUnappliedConfChange(r: Raft, applied: number): boolean {
+function hasUnappliedConfChange(r: Raft, applied: number): boolean {
   const { log } = r;
   if (applied >= log.committed) return false;
   const firstUnappliedIndex = Math.max(applied + 1, log.firstIndex);
@@ -89,7 +89,7 @@ export function campaign(r: Raft, kind: CampaignKind): void {
 }
 
 /** Becomes leader after a won election, and appends an empty entry. Committing it commits all earlier entries (paper §5.4.2, §8). */
-export function becomeLeader(r: Raft): void {
+function becomeLeader(r: Raft): void {
   assert(r.role !== 'follower' && r.role !== 'leader', `${r.role} becomes leader`);
   r.reset(r.term);
   r.lead = r.id;

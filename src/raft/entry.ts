@@ -1,7 +1,7 @@
 import type { AnyConfChange, Entry, EntryType, Payload } from './types.ts';
 
 /** The encoded size of an entry without its payload: type, term, index and lengths. */
-export const ENTRY_OVERHEAD_BYTES = 12;
+const ENTRY_OVERHEAD_BYTES = 12;
 /** The encoded size of one change in a membership entry. */
 const CHANGE_BYTES = 6;
 
@@ -17,7 +17,7 @@ export function makeEntry(
 }
 
 /** Returns an entry's payload bytes, without overhead. Quotas and inflight limits count these. */
-export function payloadSize(entry: Entry): number {
+function payloadSize(entry: Entry): number {
   if (entry.data !== null) return entry.data.bytes;
   const conf = entry.conf;
   if (conf === null) return 0;

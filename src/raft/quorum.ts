@@ -18,7 +18,7 @@ type Votes = Pick<ReadonlyMap<PeerId, boolean>, 'get'>;
 const matchIndexBuffer: number[] = [];
 
 /** Returns the size of a majority of `n` voters. */
-export function majoritySize(n: number): number {
+function majoritySize(n: number): number {
   return (n >>> 1) + 1;
 }
 

@@ -36,7 +36,7 @@ import {
 } from './types.ts';
 
 /** Replacements for parts of a peer when it is cloned. */
-export interface CloneOverrides {
+interface CloneOverrides {
   /** The clone's storage; default a clone of the original's. */
   readonly storage?: MemoryStorage;
   /** The clone's log sink; default the original's. */

@@ -5,7 +5,7 @@ import { whyDirect, type DirectReason } from './relay.ts';
 import type { PeerId, Role } from './types.ts';
 
 /** The leader's replication progress for one member, as plain data. */
-export interface ProgressStatus {
+interface ProgressStatus {
   /** The member's id. */
   readonly id: PeerId;
   /** The highest index known to be durable on the member. */
@@ -40,7 +40,7 @@ export interface ProgressStatus {
 }
 
 /** One peer's vote in an election. */
-export interface VoteStatus {
+interface VoteStatus {
   /** The voter's id. */
   readonly id: PeerId;
   /** True if the vote was granted, false if it was rejected. */

@@ -36,7 +36,7 @@ export interface ConfChangeSingle {
 }
 
 /** A V1 membership change, which affects exactly one peer. */
-export interface ConfChange extends ConfChangeSingle {
+interface ConfChange extends ConfChangeSingle {
   /** The version of the format. */
   readonly v: 1;
   /** The application's data, applied together with the change. */
@@ -47,7 +47,7 @@ export interface ConfChange extends ConfChangeSingle {
 export type ConfChangeTransition = 'auto' | 'joint-implicit' | 'joint-explicit';
 
 /** A V2 membership change, for any number of peers. One with no changes and the transition `auto` leaves the joint configuration. */
-export interface ConfChangeV2 {
+interface ConfChangeV2 {
   /** The version of the format. */
   readonly v: 2;
   /** How the change passes through the joint configuration. */

@@ -10,7 +10,7 @@ export type EventQueueItem = Delivery | LocalEventQueueItem;
  * messages on that connection are lost too. `discarded`: only this message is dropped. `buffered`: it has reached the machine of a paused
  * process, so a network cut can no longer stop it.
  */
-export type MessageOutcome = 'arrives' | 'lost' | 'discarded' | 'buffered';
+type MessageOutcome = 'arrives' | 'lost' | 'discarded' | 'buffered';
 
 export interface Delivery {
   readonly type: 'deliver';

@@ -17,7 +17,7 @@ function between(a: LagPoint, b: LagPoint, at: SimTime): LagPoint {
 }
 
 /** Returns the parts of a lag's lines within a range. */
-export function clipLines(lines: LagLines, { from, to }: TimeRange): LagPoint[][] {
+function clipLines(lines: LagLines, { from, to }: TimeRange): LagPoint[][] {
   return lines.flatMap((line) => {
     const first = lastIndexWhere(line, ({ at }) => at < from) + 1;
     const end = lastIndexWhere(line, ({ at }) => at <= to) + 1;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { asRegionId, asStoreId } from '../model/ids.ts';
 import type { Hold, RegionTrack, ServerTrack, Tracks } from '../model/tracks.ts';
-import { ENGLISH_TRACK_WORDS as words } from './english.ts';
+import { ENGLISH_TRACK_WORDS as words } from './testing.ts';
 import { layoutTracks } from './layout.ts';
 import { briefly } from './format.ts';
 import { eventsAmong, readAt } from './readings.ts';

@@ -41,7 +41,7 @@ export interface TracksLayoutOptions {
   readonly measure?: (text: string, font: TrackFont) => number;
 }
 
-export interface PlacedRow {
+interface PlacedRow {
   readonly id: TrackId;
   /** The track's full name, such as `Region 3 [i, m)`. */
   readonly name: string;

@@ -14,10 +14,10 @@ import type { EditReply, EngineCalls, LoadReply, AdvanceReply, RefusalReason } f
 /** The error messages for a worker that failed without giving a reason itself. */
 export const NOT_STARTED_ERROR = 'the worker could not be started';
 export const WORKER_ENDED_ERROR = 'the worker ended without a word';
-export const ENGINE_CLOSED_ERROR = 'the engine is closed';
+const ENGINE_CLOSED_ERROR = 'the engine is closed';
 
 /** The engine's worker has failed, or was closed or restarted during a call. `message` is one line. */
-export class EngineCrash extends Error {
+class EngineCrash extends Error {
   override readonly name = 'EngineCrash';
 }
 

@@ -83,7 +83,7 @@ export const FIELDS_SENT_WHOLE = [
   'replication',
   'tables',
 ] as const satisfies readonly (keyof Frame)[];
-export type FieldSentWhole = (typeof FIELDS_SENT_WHOLE)[number];
+type FieldSentWhole = (typeof FIELDS_SENT_WHOLE)[number];
 
 export interface RowsPacket<R> {
   /** For each row, its index in the previous frame's table, or −1 if it is the next of the changed rows in `fresh`. */

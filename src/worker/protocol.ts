@@ -52,7 +52,7 @@ import type { ViolationToExplain } from '../engine/fork/index.ts';
 import type { ForkExplanation, PreventingRuleResult } from '../model/fork.ts';
 import type { LagSampleRef, LagWaterfall, WriteLatencyWaterfall, WriteId } from '../model/waterfall.ts';
 
-export type { TraceFilter, TraceWindow, WrittenFile };
+export type { TraceFilter, TraceWindow };
 
 /**
  * The calls that the page makes to the engine's worker. All are pull-based and pass plain data: one `advance` in flight per animation

@@ -22,7 +22,7 @@ import { placeCommandFlags } from '../../src/ui/builder/command-flags.ts';
 import { recordingCanvas, TEST_PALETTE } from '../../src/ui/chart/testing.ts';
 import thumbnails from '../../src/ui/course/gallery/thumbnails.json?raw';
 import { readRecordings } from '../../src/ui/course/gallery/thumbnails.ts';
-import { ENGLISH_TRACK_WORDS } from '../../src/tracks/english.ts';
+import { ENGLISH_TRACK_WORDS } from '../../src/tracks/testing.ts';
 import { layoutTracks } from '../../src/tracks/layout.ts';
 import { layoutFlow } from '../../src/ui/messages/flow/layout.ts';
 import {

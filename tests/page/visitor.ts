@@ -39,7 +39,7 @@ export interface Intent {
 type Act = (tab: TestTab, rng: Rng, document: ScenarioDoc) => Promise<Intent | undefined>;
 
 /** The builder's runs are short, to save time. */
-export const BUILDER_MOMENT = 700_000;
+const BUILDER_MOMENT = 700_000;
 
 /** Returns a document that no link can hold. Its values are random, so they do not compress. */
 export function largeDocument(rng: Rng, commands = 40, valueChars = 1_990): ScenarioDoc {

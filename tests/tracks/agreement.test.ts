@@ -14,7 +14,7 @@ import { physicalMs } from '../../src/model/ts.ts';
 import { parseTimedCommand } from '../../src/scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
-import { ENGLISH_TRACK_WORDS } from '../../src/tracks/english.ts';
+import { ENGLISH_TRACK_WORDS } from '../../src/tracks/testing.ts';
 import { lagOnLines } from '../../src/tracks/lag-area.ts';
 import { layoutTracks } from '../../src/tracks/layout.ts';
 import { offsetAt } from '../../src/tracks/clock-lane.ts';

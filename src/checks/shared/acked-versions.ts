@@ -11,7 +11,7 @@ export interface AckedVersion {
   readonly value: string | null;
 }
 
-export const NEVER_WRITTEN: AckedVersion = { ts: 0, value: null };
+const NEVER_WRITTEN: AckedVersion = { ts: 0, value: null };
 
 /** Called with each version of an upstream key when the trace first shows that it took effect. */
 export type VersionVisitor = (key: number, version: AckedVersion) => void;

@@ -21,7 +21,7 @@ export const VARIANT_LABELS: Readonly<Record<CdcOverheadVariant, string>> = {
 
 /** The store settings that model what change capture costs for each write. */
 export const COST_SETTINGS = ['stampUs', 'guardUs', 'observeEntryUs'] as const;
-export type CostOverrides = Partial<Pick<SystemConfig['store'], (typeof COST_SETTINGS)[number]>>;
+type CostOverrides = Partial<Pick<SystemConfig['store'], (typeof COST_SETTINGS)[number]>>;
 
 /** The number of client threads: enough that every store handles writes of several clients at once. */
 export const CLIENT_THREADS = 32;

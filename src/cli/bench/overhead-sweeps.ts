@@ -43,7 +43,7 @@ const BISECTION_STEPS = 2;
 const THREAD_TIME_US = 20 * US_PER_S;
 const WINDOW_MIN_US = 50 * US_PER_MS;
 
-export type SweepPoint = MetricsWithRatios & { readonly value: number };
+type SweepPoint = MetricsWithRatios & { readonly value: number };
 
 export interface OverheadCurve {
   /** The measured points, by ascending value of the swept parameter. */

@@ -116,7 +116,7 @@ export function writesBenchScenario(): ScenarioDoc {
 }
 
 /** Returns `n − 1` split keys that cut the alphabet into `n` nearly equal parts. They have two letters, or three if two are too few. */
-export function evenSplitKeys(n: number): string[] {
+function evenSplitKeys(n: number): string[] {
   const keys: string[] = [];
   for (let i = 1; i < n; i++) {
     const letters = (n > 26 * 26 ? [26, 26 * 26, 26 * 26 * 26] : [26, 26 * 26]).map(

@@ -62,7 +62,7 @@ export const SWEEP_COMMAND: CliCommand = {
 };
 
 /** A sweep as its command line specifies it, with the number of threads. */
-export interface SweepPlan extends SweepRequest {
+interface SweepPlan extends SweepRequest {
   readonly jobs: number;
 }
 

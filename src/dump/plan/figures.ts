@@ -30,7 +30,7 @@ export interface PlanFigures {
   readonly restart: RestartRisks | null;
 }
 
-export interface StorePlanFigures {
+interface StorePlanFigures {
   readonly id: number;
   readonly zone: string;
   readonly is: 'staying' | 'leaving' | 'new';
@@ -43,6 +43,7 @@ export interface StorePlanFigures {
   readonly isScarce: boolean;
 }
 
+/** @public The package's declarations name this type. */
 export interface StoreContents {
   readonly replicas: number;
   readonly mib: number;
@@ -54,7 +55,7 @@ export interface StoreContents {
  * How many Regions the loss of one zone would stop: before a planned cluster change, at any of its steps, and after it. Only Regions that
  * have a majority today count.
  */
-export interface ZoneLossFigures {
+interface ZoneLossFigures {
   readonly zone: string;
   readonly before: number;
   readonly meanwhile: number;

@@ -75,7 +75,7 @@ const OF_LAYOUT: readonly string[] = ['layout', 'loss', 'placement'];
 /** The most findings shown for one topic. A day's log can give thousands of one kind. */
 const FACTS_MAX = 24;
 
-export interface FindingsSection {
+interface FindingsSection {
   readonly topic: keyof typeof TOPICS | 'missing' | 'plan';
   readonly facts: readonly ClusterFact[];
 }

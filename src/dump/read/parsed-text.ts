@@ -64,7 +64,7 @@ export interface TiupInstance {
 /** Whether a pasted list is complete. `likely` means that nothing suggests otherwise, but neither its command nor its end proves it. */
 export type ListCompleteness = 'all' | 'likely' | 'part';
 
-export interface ServerList {
+interface ServerList {
   readonly servers: readonly ServerKnownByAddress[];
   /** Whether the list of servers includes all stores of the cluster. */
   readonly extent: ListCompleteness;
@@ -118,6 +118,7 @@ export interface Changefeed {
   readonly errorMs: number | null;
 }
 
+/** @public The package's declarations name this type. */
 export interface ServiceSafePoint {
   readonly service: string;
   /** The safe point's timestamp as text, with all its digits. */
@@ -140,7 +141,11 @@ export interface PdOperator {
   readonly atMs: number | null;
 }
 
-/** The read or write traffic of one store, in bytes per second. */
+/**
+ * The read or write traffic of one store, in bytes per second.
+ *
+ * @public The package's declarations name this type.
+ */
 export interface HotStoreStats {
   readonly of: 'read' | 'write' | 'flow';
   readonly store: number;

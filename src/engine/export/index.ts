@@ -1,5 +1,5 @@
 /** Exports runs as files that other tools can open. The page loads this module only when an export is requested. */
 export { formatTraceJsonl, traceRecordJson } from './jsonl.ts';
 export { formatPerfettoTrace } from './perfetto.ts';
-export { recordForExport, type ExportRecording } from './recording.ts';
+export { recordForExport } from './recording.ts';
 export { formatShivizLog, SHIVIZ_REGEX } from './shiviz.ts';

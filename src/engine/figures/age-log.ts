@@ -22,7 +22,7 @@ const START_STEPS = 3;
 /** The most samples taken of a time range; a longer range is sampled less often. */
 const SAMPLES_MAX = 4_096;
 /** A checkpoint no later than this still counts as the start ts: the first checkpoints stay there, or at a barrier just above it. */
-export const START_TS_TOLERANCE_US = 100 * US_PER_MS;
+const START_TS_TOLERANCE_US = 100 * US_PER_MS;
 
 /**
  * Logs every advance of a checkpoint, a view or a recovery point. Between advances the age grows with time, so it can be computed for any

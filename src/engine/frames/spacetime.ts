@@ -21,7 +21,7 @@ import {
 import type { Run } from '../run/run.ts';
 
 /** The most items in a space-time diagram. More would be unreadable, and slow to send to the page. */
-export const SPACETIME_ITEMS_MAX = 12_000;
+const SPACETIME_ITEMS_MAX = 12_000;
 
 /** Options for how a space-time diagram describes messages. */
 export interface MessageDisplayOptions {

@@ -19,7 +19,7 @@ export interface AlertRule {
   readonly threshold: number;
 }
 
-export interface MetricReading {
+interface MetricReading {
   readonly labels: Sample['labels'];
   readonly value: number;
 }

@@ -42,7 +42,7 @@ export function downstreamOf(uri: string): string {
 }
 
 /** True if `own` still sends everything that `original` does to the same downstream. */
-export function coversDestination(own: Destination, original: Destination): boolean {
+function coversDestination(own: Destination, original: Destination): boolean {
   return (
     own.downstream === original.downstream &&
     rangeCovers(own, original) &&

@@ -6,7 +6,7 @@ import type { FaultInjectionTarget } from './target.ts';
 import { firstRecoveryStoreOf } from '../../scenario/document/ids.ts';
 
 /** A temporary fault: the actions that begin it, and those that end it. */
-export interface TemporaryFault {
+interface TemporaryFault {
   readonly begin: readonly Action[];
   readonly end: readonly Action[];
 }

@@ -52,7 +52,7 @@ export const ACTION_DECLARATIONS = {
 
 export const ACTION_KINDS: readonly ActionKind[] = Object.keys(ACTION_DECLARATIONS).filter(isActionKind);
 
-export function isActionKind(text: string): text is ActionKind {
+function isActionKind(text: string): text is ActionKind {
   return Object.hasOwn(ACTION_DECLARATIONS, text);
 }
 

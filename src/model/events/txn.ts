@@ -16,7 +16,7 @@ type TxnProposal = {
   startTs: Ts;
 };
 
-export type StatementKind = 'begin' | 'update' | 'commit' | 'rollback';
+type StatementKind = 'begin' | 'update' | 'commit' | 'rollback';
 
 /** Trace events of transactions, as their clients and the stores saw them. */
 export type TxnEvent =

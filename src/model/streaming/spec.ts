@@ -36,7 +36,7 @@ export const QUERY_POLICIES = [
 ] as const;
 export type QueryPolicy = (typeof QUERY_POLICIES)[number];
 
-export const RESTART_CAUSES = [
+const RESTART_CAUSES = [
   'actor',
   'memory',
   'channel',

@@ -7,7 +7,7 @@ import type { NoTimestampReason } from './servers.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Messages for why a client's operation was retried or given up. Errors of the real system keep their names. */
-export type ClientFailureSentences = {
+type ClientFailureSentences = {
   'failure.timed-out': [];
   'failure.connection-lost': [];
   'failure.no-route': [];
@@ -51,14 +51,14 @@ export type ClientFailureSentences = {
 type VersionSentences = { 'region.at-version': [region: RegionId, version: number] };
 
 /** Messages for why a store rejects a request as busy. */
-export type StoreBusySentences = {
+type StoreBusySentences = {
   'busy.timestamps-used-up': [];
   'busy.no-timestamps': [why: NoTimestampReason];
   'busy.clock-not-set': [];
 };
 
 /** Messages with which the console answers a typed operation. `found` has as many rows as fit; `more` is 1 if there are others. */
-export type ConsoleAnswerSentences = {
+type ConsoleAnswerSentences = {
   'answer.written': [ts: Ts];
   'answer.read': [value: string, ts: Ts];
   /** The console's answer for a missing key. `ts` is when it was deleted, or the version that has expired; 0 if the key never existed. */
@@ -91,7 +91,7 @@ type RowSentences = {
 };
 
 /** Messages that describe the purpose of a workload's transaction. */
-export type TxnPurposeSentences = {
+type TxnPurposeSentences = {
   'append.steps': [reads: number, appends: number];
   'bank.open': [];
   'ddl.job': [verb: string, table: string];
@@ -105,7 +105,7 @@ export type TxnPurposeSentences = {
   'bank.named': [txn: string];
 };
 
-export type VersionStatement = StatementOf<VersionSentences>;
+type VersionStatement = StatementOf<VersionSentences>;
 export type BusyReason = StatementOf<StoreBusySentences>;
 export type ClientFailure = StatementOf<ClientFailureSentences>;
 export type RowStatement = StatementOf<RowSentences>;

@@ -4,7 +4,7 @@ import type { Ts } from '../ts.ts';
 import type { StatementOf, TranslationsFor } from './statement.ts';
 
 /** Why a message did not arrive. */
-export type MessageLossSentences = {
+type MessageLossSentences = {
   'loss.backlog-full': [];
   'loss.sender-down': [];
   'loss.receiver-restarted': [];
@@ -17,7 +17,7 @@ export type MessageLossSentences = {
 };
 
 /** Why a store no longer has a peer. */
-export type PeerGoneSentences = {
+type PeerGoneSentences = {
   'gone.merged': [target: RegionId];
   'gone.no-member': [];
   'gone.removed-meanwhile': [];
@@ -28,7 +28,7 @@ export type PeerGoneSentences = {
 };
 
 /** Messages for why PD's leader stepped down. */
-export type StepDownSentences = {
+type StepDownSentences = {
   'pd.resigned': [];
   'pd.shuts-down': [];
   'pd.lease-expired': [];
@@ -39,7 +39,7 @@ export type StepDownSentences = {
 };
 
 /** Why a store got no timestamps. */
-export type NoTimestampSentences = {
+type NoTimestampSentences = {
   'tso.no-answer': [];
   'tso.not-leader': [];
   'tso.clock-overflow': [];
@@ -49,14 +49,14 @@ export type NoTimestampSentences = {
 };
 
 /** Messages for the errors with which a sink fails. */
-export type SinkErrorSentences = {
+type SinkErrorSentences = {
   'sink.no-answer': [];
   /** An error under its name in the real product. */
   'sink.error': [name: string];
 };
 
 /** Why a changefeed changed its state. */
-export type ChangefeedStateSentences = {
+type ChangefeedStateSentences = {
   'feed.created': [];
   'feed.starts-over': [];
   'feed.recovered': [];

@@ -56,7 +56,7 @@ function formatConfChange(change: AnyConfChange): string {
 }
 
 /** Formats an entry as `term/index Type "data"`. A membership entry shows its changes instead of data. */
-export function formatEntry(entry: Entry): string {
+function formatEntry(entry: Entry): string {
   const termAndIndex = `${entry.term}/${entry.index}`;
   if (entry.conf === null) return `${termAndIndex} EntryNormal ${quote(entry.data?.text ?? '')}`;
   return `${termAndIndex} ${entry.conf.v === 1 ? 'EntryConfChange' : 'EntryConfChangeV2'}${formatConfChange(entry.conf)}`;
@@ -68,7 +68,7 @@ export function formatEntries(entries: readonly Entry[]): string {
 }
 
 /** Formats a snapshot's index, term and membership, without its data. */
-export function formatSnapshot(snapshot: Snapshot): string {
+function formatSnapshot(snapshot: Snapshot): string {
   return `Index:${snapshot.index} Term:${snapshot.term} ConfState:${describeConfState(snapshot.confState)}`;
 }
 

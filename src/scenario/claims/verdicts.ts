@@ -3,10 +3,10 @@ import type { ClaimId } from './links.ts';
 import MEASURED from './measured.json' with { type: 'json' };
 
 /** The measured figures of each claim, as `tests/figures/claims.test.ts` records them. */
-export type ClaimFigures = typeof MEASURED;
+type ClaimFigures = typeof MEASURED;
 
 /** `unknown` means that the figure rests on an assumption of the model, and says little about a real cluster. */
-export type Verdict = 'holds' | 'partly' | 'fails' | 'unknown';
+type Verdict = 'holds' | 'partly' | 'fails' | 'unknown';
 
 /** The wording of each claim in one language. */
 export type ClaimWords = {

@@ -31,7 +31,7 @@ export function triesOnTimersOf(document: ScenarioDoc, tries: KeptTries): KeptTr
  * Returns the remedy that a document is trying out: the user's commands from the time `at` on, except `continueRun`, which all remedies
  * share.
  */
-export function commandsOfOpenTry(
+function commandsOfOpenTry(
   authored: AuthoredDocument,
   { at, after }: Pick<KeptTries, 'at' | 'after'>,
 ): Commands {

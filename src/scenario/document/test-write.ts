@@ -43,7 +43,7 @@ export function newTestWrite(
 }
 
 /** Returns a key `<start>-test<N>` that `fits` and that no command uses. N counts down, so that each key sorts before the earlier ones. */
-export function unusedTestKey(
+function unusedTestKey(
   start: string,
   commands: Commands,
   fits: (key: string) => boolean = () => true,

@@ -23,7 +23,7 @@ export const FAILURE_KINDS = [
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** The latency that a slow link adds to the round trip. */
-export const SLOW_LINK_EXTRA_US = 100 * US_PER_MS;
+const SLOW_LINK_EXTRA_US = 100 * US_PER_MS;
 
 export interface LayoutFailure {
   /** The failure's id, such as `store:a1`, `city:a`, `cut:a1/a2` or `pd-leader`. */

@@ -11,7 +11,7 @@ import { FOUR_ZONES, defineStory, STORY_CONFIG } from './story.ts';
  */
 
 /** When the RawKV CDC test cases send their first put. */
-export const LOAD_STARTS_US = 600 * US_PER_MS;
+const LOAD_STARTS_US = 600 * US_PER_MS;
 
 export type CounterWorkloadSpec = Extract<WorkloadSpec, { kind: 'counter' }>;
 

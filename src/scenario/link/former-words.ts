@@ -210,7 +210,7 @@ export const FORMER_CAPTION_TIMING_CHECKSUMS: Readonly<Record<string, readonly s
 };
 
 /** Returns a checksum of the ids, triggers and suggested actions of a list of captions, but not of their texts. */
-export function captionTimingChecksum(beats: readonly CaptionSpec[]): string {
+function captionTimingChecksum(beats: readonly CaptionSpec[]): string {
   const rows = beats.map(({ id, on, tryNext }) => [
     id,
     'at' in on ? on.at : [on.kind, on.nth, on.region, on.process],

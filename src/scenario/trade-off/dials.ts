@@ -31,7 +31,7 @@ export interface TradeOffDial {
   readonly legend?: 'timestamps' | 'lease';
 }
 
-export type TradeOffBaselines = Readonly<
+type TradeOffBaselines = Readonly<
   Partial<Record<Exclude<CurveKind, 'own'>, (own: ScenarioDoc) => ScenarioDoc | null>>
 >;
 

@@ -26,7 +26,7 @@ export interface VariableField {
   readonly online?: OnlineSetting | undefined;
 }
 
-export type OnlineSetting =
+type OnlineSetting =
   | { readonly do: 'storeConfig'; readonly name: StoreOption }
   | { readonly do: 'pdConfig'; readonly name: PdOption };
 

@@ -23,7 +23,7 @@ export function bytesOf({ key, value }: QueueRecord): number {
   return key.length + value.length + HEADER_BYTES;
 }
 
-export interface QueueChange {
+interface QueueChange {
   readonly key: string;
   readonly ts: Ts;
 }

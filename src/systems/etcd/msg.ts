@@ -23,7 +23,7 @@ export interface EtcdGrant extends Message {
   readonly ttlUs: number;
 }
 
-export interface EtcdGrantResponse extends Message {
+interface EtcdGrantResponse extends Message {
   readonly kind: 'etcd.grant-response';
   readonly id: number;
   readonly lease: number;
@@ -37,7 +37,7 @@ export interface EtcdKeepAlive extends Message {
 }
 
 /** The response to a keep-alive. `ttlUs` is 0 if the lease no longer exists. */
-export interface EtcdKeepAliveResponse extends Message {
+interface EtcdKeepAliveResponse extends Message {
   readonly kind: 'etcd.keep-alive-response';
   readonly id: number;
   readonly lease: number;
@@ -51,12 +51,12 @@ export interface EtcdRevoke extends Message {
   readonly lease: number;
 }
 
-export interface EtcdRevokeResponse extends Message {
+interface EtcdRevokeResponse extends Message {
   readonly kind: 'etcd.revoke-response';
   readonly id: number;
 }
 
-export type EtcdCompareOp = '=' | '!=' | '<' | '>';
+type EtcdCompareOp = '=' | '!=' | '<' | '>';
 
 /** A condition of a transaction. A missing key has create and mod revision 0, and any comparison of its value is false. */
 export type EtcdCompare =
@@ -103,7 +103,7 @@ export interface EtcdRange extends Message {
   readonly serializable?: boolean;
 }
 
-export interface EtcdRangeResponse extends Message {
+interface EtcdRangeResponse extends Message {
   readonly kind: 'etcd.range-response';
   readonly id: number;
   readonly revision: number;
@@ -173,13 +173,13 @@ export interface EtcdRaft extends Message {
 }
 
 /** A keep-alive that a member forwards to the leader, which alone manages lease expiry. */
-export interface EtcdRenew extends Message {
+interface EtcdRenew extends Message {
   readonly kind: 'etcd.renew';
   readonly id: number;
   readonly lease: number;
 }
 
-export interface EtcdRenewResponse extends Message {
+interface EtcdRenewResponse extends Message {
   readonly kind: 'etcd.renew-response';
   readonly id: number;
   readonly ttlUs: number;

@@ -22,7 +22,7 @@ export interface PutObject extends Message {
   readonly ddl?: CommittedDdlJob;
 }
 
-export interface GetObject extends Message {
+interface GetObject extends Message {
   readonly kind: 's3.get';
   readonly id: number;
   readonly path: string;
@@ -35,7 +35,7 @@ export interface DeleteObject extends Message {
 }
 
 /** A request for the sorted list of paths that begin with `prefix`. */
-export interface ListObjects extends Message {
+interface ListObjects extends Message {
   readonly kind: 's3.list';
   readonly id: number;
   readonly prefix: string;

@@ -245,7 +245,7 @@ export interface SwitchScheduler extends Message {
 }
 
 /** Starts or stops evicting a store's leaders (pd-ctl `scheduler add evict-leader-scheduler 2` and its removal). */
-export interface EvictLeader extends Message {
+interface EvictLeader extends Message {
   readonly kind: 'pd.evict-leader';
   readonly store: StoreId;
   readonly on: boolean;
@@ -265,7 +265,7 @@ export interface SetPdConfig extends Message {
 }
 
 /** Starts or cancels the removal of a store (pd-ctl `store delete` and `store cancel-delete`). */
-export interface SetLeaving extends Message {
+interface SetLeaving extends Message {
   readonly kind: 'pd.set-leaving';
   readonly store: StoreId;
   readonly leaving: boolean;
@@ -332,7 +332,7 @@ export interface GetReadStateResponse extends Message {
 }
 
 /** pd-ctl `store label`: sets the zone that PD assumes for a store. */
-export interface LabelStore extends Message {
+interface LabelStore extends Message {
   readonly kind: 'pd.label-store';
   readonly store: StoreId;
   readonly zone: string;

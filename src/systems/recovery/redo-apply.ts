@@ -255,10 +255,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
  * Returns the rows in (checkpoint, resolved], sorted by commit ts and start ts. It drops duplicates, since two captures may have logged a
  * span that moved.
  */
-export function rowsToApply(
-  rows: readonly RedoRow[],
-  { checkpointTs, resolvedTs }: RedoMeta,
-): readonly RedoRow[] {
+function rowsToApply(rows: readonly RedoRow[], { checkpointTs, resolvedTs }: RedoMeta): readonly RedoRow[] {
   const rowsInRange = rows.filter(({ commitTs }) => commitTs > checkpointTs && commitTs <= resolvedTs);
   const uniqueRows = new Map(rowsInRange.map((row) => [`${row.commitTs} ${row.key}`, row]));
   return [...uniqueRows.values()].toSorted((a, b) => a.commitTs - b.commitTs || a.startTs - b.startTs);

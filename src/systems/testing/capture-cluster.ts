@@ -69,10 +69,10 @@ export const CONFIG: SystemConfig = configWith({
   },
 });
 
-export const ALL_RULES_ON: RuleSet = { off: [] };
+const ALL_RULES_ON: RuleSet = { off: [] };
 
 /** A scripted PD that answers requests for Regions, timestamps and safe points. */
-export class ScriptedPd implements Actor {
+class ScriptedPd implements Actor {
   routes: { region: Region; leaderStore: StoreId }[] = [];
   safePoints: Ts[] = [];
   /** The GC safe point. A request for a lower service safe point is refused. */
@@ -144,7 +144,7 @@ export interface CommitRow extends Message {
  * A scripted store with a history of rows. A subscriber gets an incremental scan, then each committed row, and periodic resolved
  * timestamps.
  */
-export class ScriptedStore implements Actor {
+class ScriptedStore implements Actor {
   rows: CdcRow[] = [];
   subscribers: { process: ProcessId; register: CdcRegister }[] = [];
   /** When the store is downstream, every pair that was written to it, in order, with its source ts. */
@@ -246,7 +246,7 @@ function inRange(key: string, range: { readonly startKey: string; readonly endKe
 }
 
 /** A test's wrapper around the simulation kernel. It runs the world, and collects the trace. */
-export class Bench {
+class Bench {
   readonly traced: TraceEvent[] = [];
 
   constructor(readonly world: World) {
@@ -320,7 +320,7 @@ export function captureOf(world: World, process: ProcessId): CaptureActor {
   throw new AssertionError(`${process} is no capture`);
 }
 
-export function regionsBetween(
+function regionsBetween(
   boundaries: readonly string[],
   firstId: number,
   leaderStore: StoreId,

@@ -58,7 +58,7 @@ const THINK_US = 7_000;
  * An etcd client that sends one request at a time: conditional writes of unique values, reads, and keep-alives for a lease. It also watches
  * all keys, and resumes the watch without a gap when it changes members.
  */
-export class EtcdTestClient implements Actor {
+class EtcdTestClient implements Actor {
   readonly answered: AnsweredRequest[] = [];
   readonly seen: EtcdEvent[] = [];
   /** The number of times that a member reported a failure, or the connection to it was lost. */

@@ -25,7 +25,7 @@ import { captureRow } from './status.ts';
 import type { CaptureWaits } from './waits.ts';
 import type { Table } from './table.ts';
 
-export const R_SUICIDE = 'R-SUICIDE';
+const R_SUICIDE = 'R-SUICIDE';
 
 /** The delay before a broken connection between captures is opened again (TiCDC: one try per second). */
 const PEER_RETRY_US = 1_000_000;

@@ -1,9 +1,8 @@
 export { CaptureActor } from './capture.ts';
-export type { CaptureOptions, CaptureStatus, ConfiguredChangefeed } from './options.ts';
+export type { CaptureStatus, ConfiguredChangefeed } from './options.ts';
 /** The prefix under which `EtcdActor.status` finds the owner election of the capture cluster. */
 export { OWNER_PREFIX } from './keys.ts';
 export { R_GC_SAFEPOINT, serviceOf } from './gc-manager.ts';
-export { divideRange } from './span.ts';
 export { specOfChangefeed, tsOfTarget } from './creation.ts';
 export { boundsByRegions, boundsByWrites } from './span-splitters.ts';
 export { StatusTap } from './status-tap.ts';

@@ -20,14 +20,7 @@ export interface CaptureRecord {
 }
 
 /** The state of a changefeed. `removed` is never stored, because removal deletes the changefeed's keys. */
-export type ChangefeedState =
-  | 'normal'
-  | 'warning'
-  | 'pending'
-  | 'stopped'
-  | 'failed'
-  | 'finished'
-  | 'removed';
+type ChangefeedState = 'normal' | 'warning' | 'pending' | 'stopped' | 'failed' | 'finished' | 'removed';
 
 /** True if a changefeed in this state has processors. */
 export function isRunning(state: string): boolean {

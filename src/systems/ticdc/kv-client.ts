@@ -21,13 +21,13 @@ import { RangeLock, type LockedRange } from './range-lock.ts';
 import type { Sorter } from './sorter.ts';
 import { StoreCache } from './store-cache.ts';
 
-export const R_RANGE_LOCK = 'R-RANGE-LOCK';
+const R_RANGE_LOCK = 'R-RANGE-LOCK';
 /**
  * The rule that a Region's resolved ts does not count until its incremental scan has ended. Both the store and the capture enforce it
  * (tikv#12156).
  */
 const R_NO_RTS_BEFORE_INIT = 'R-NO-RTS-BEFORE-INIT';
-export const R_SAFE_INTERVAL = 'R-SAFE-INTERVAL';
+const R_SAFE_INTERVAL = 'R-SAFE-INTERVAL';
 
 /** After a burst of failures a Region is tried again once per interval (migration: cdc/cdc/kv/client.go). */
 const FAILURE_EVERY_US = 100_000;

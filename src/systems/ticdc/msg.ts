@@ -162,7 +162,7 @@ export interface DispatchTable extends OwnerHeader {
   readonly token: number;
 }
 
-export interface DispatchTableResponse extends AgentHeader {
+interface DispatchTableResponse extends AgentHeader {
   readonly kind: 'ticdc.dispatch-table-response';
   readonly table: TableStatus;
 }

@@ -13,9 +13,9 @@ import type { ChangefeedSpec, Span, TableStatus } from './msg.ts';
 import { ReplicationSet, type Order } from './replication-set.ts';
 import { spansOf, spansOfTable } from './span.ts';
 
-export const R_CKPT_MIN = 'R-CKPT-MIN';
-export const R_REDISPATCH_FROM_CKPT = 'R-REDISPATCH-FROM-CKPT';
-export const R_WAIT_UNDETERMINED = 'R-WAIT-UNDETERMINED';
+const R_CKPT_MIN = 'R-CKPT-MIN';
+const R_REDISPATCH_FROM_CKPT = 'R-REDISPATCH-FROM-CKPT';
+const R_WAIT_UNDETERMINED = 'R-WAIT-UNDETERMINED';
 
 /** A request for a capture to add or remove a span, with the checkpoint from which to replicate. */
 export interface Dispatch extends Order {

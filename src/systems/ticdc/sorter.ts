@@ -5,9 +5,9 @@ import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CdcRow } from '../tikv/msg.ts';
 import { rowBytes } from './row-bytes.ts';
 
-export const R_SORT = 'R-SORT';
-export const R_SORT_GATE = 'R-SORT-GATE';
-export const R_STABLE_TIE = 'R-STABLE-TIE';
+const R_SORT = 'R-SORT';
+const R_SORT_GATE = 'R-SORT-GATE';
+const R_STABLE_TIE = 'R-STABLE-TIE';
 
 /**
  * Orders the rows of one span by (ts, arrival) and releases those at or below the gate, which is the puller's resolved ts. O(log n) per

@@ -8,7 +8,7 @@ import type { CaptureContext } from './capture-context.ts';
 import type { Mirror, StoredStatus } from './mirror.ts';
 import type { ChangefeedSpec } from './msg.ts';
 
-export const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
+const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
 
 export interface StatusWrite {
   readonly status: ChangefeedStatus;

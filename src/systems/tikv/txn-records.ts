@@ -16,7 +16,7 @@ export type ColumnFamily = 'default' | 'lock' | 'write';
 export const SHORT_VALUE_MAX_BYTES = 255;
 
 /** The type of a lock. A `pessimistic` lock only blocks other writers, and a prewrite replaces it with one of the other types. */
-export type LockType = 'put' | 'delete' | 'lock' | 'pessimistic';
+type LockType = 'put' | 'delete' | 'lock' | 'pessimistic';
 
 /** A transaction's lock on a key. Immutable. Its keys are encoded, without a ts. */
 export interface Lock {

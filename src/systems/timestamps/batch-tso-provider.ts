@@ -15,7 +15,7 @@ export interface TsoCall {
 }
 
 /** The result of one `requestRenew` call whose caller waits for the new timestamps. */
-export interface EndedRenew {
+interface EndedRenew {
   /** The waiter id that was passed to `requestRenew`. */
   readonly waiter: number;
   readonly flush: boolean;
@@ -53,7 +53,7 @@ interface Request {
 }
 
 /** The most batches that the cache holds, whatever the settings (tikv: components/causal_ts/src/tso.rs). */
-export const BATCH_LIST_MAX = 1024;
+const BATCH_LIST_MAX = 1024;
 
 const EMPTY_OUTCOME: RenewOutcome = { ended: [], flush: null, firstTs: TS_ZERO, error: null, next: null };
 

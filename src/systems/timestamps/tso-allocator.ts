@@ -8,7 +8,7 @@ import { LOGICAL_PER_TICK, TS_ZERO, composeTs } from '../../model/ts.ts';
  * PD ignores clock advances of up to this many ms. It also saves a new upper bound for timestamps once the physical time is this close to
  * the saved bound (pd: pkg/tso/tso.go).
  */
-export const TSO_GUARD_MS = 1;
+const TSO_GUARD_MS = 1;
 
 /**
  * PD's timestamp oracle for one member: physical and logical time in memory, and a durable upper bound

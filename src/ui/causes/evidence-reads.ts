@@ -12,7 +12,7 @@ export interface ReadEvidenceQuery {
   readonly written: string | null;
 }
 
-export interface ClientOperation {
+interface ClientOperation {
   readonly client: ProcessId;
   readonly op: ClientOp;
   readonly since: SimTime;
@@ -28,7 +28,7 @@ export interface ClientOperation {
 }
 
 /** The operations on a key, in the order in which they began. */
-export function clientOperationsOnKey(records: readonly TraceRecord[], key: string): ClientOperation[] {
+function clientOperationsOnKey(records: readonly TraceRecord[], key: string): ClientOperation[] {
   const operationsById = new Map<number, ClientOperation>();
   for (const { at, event } of records) {
     if (event.kind === 'client.invoked' && event.key === key) {
@@ -82,7 +82,7 @@ export function readEvidenceQueryFromTrace(
  * Returns the client's read that began nearest to `since`. The match is not exact, because a workload's timing differs once two runs have
  * diverged.
  */
-export function readNearestInTime(
+function readNearestInTime(
   { client, since }: ReadEvidenceQuery,
   operations: readonly ClientOperation[],
 ): ClientOperation | undefined {

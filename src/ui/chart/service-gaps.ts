@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import type { PlotLayer } from './chart.ts';
 import { isLockWaitGap } from '../../model/outcome.ts';
 
-export const GAP_OPACITY = 0.16;
+const GAP_OPACITY = 0.16;
 
 /** A period in which some keys had no service. */
 export interface MergedGap {

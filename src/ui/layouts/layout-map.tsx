@@ -13,7 +13,7 @@ import { storeIdsOf } from '../../scenario/document/ids.ts';
 /** The most store icons drawn for a zone. A zone with more stores also shows their number. */
 const MARKS_MAX = 4;
 
-export type StoreIconKind = 'leads' | 'follows' | 'second';
+type StoreIconKind = 'leads' | 'follows' | 'second';
 type Mark = StoreIconKind | 'dead';
 
 /** Draws a layout's cities as boxes around their zones, with icons for the stores. Zones in `lost` are hatched. */

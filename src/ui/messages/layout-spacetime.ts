@@ -12,7 +12,7 @@ import type { Point } from '../base/geometry.ts';
 import type { MessageFilter } from './message-filter.ts';
 import { isPdOrEtcd, filteredMessages } from './message-filter.ts';
 
-export interface ProcessLane {
+interface ProcessLane {
   readonly row: ProcessRow;
   /**
    * The processes that share this lane: the members of one PD or etcd cluster unless the messages between them are shown, and otherwise a
@@ -60,7 +60,7 @@ export interface SpaceTimeLayout {
   x(at: SimTime): number;
 }
 
-export const LANE_LABEL_WIDTH = 104;
+const LANE_LABEL_WIDTH = 104;
 export const LANE_BAR_HEIGHT = 16;
 const MARGIN_TOP_PX = 22;
 const LANE_MIN = 24;
@@ -69,7 +69,7 @@ const TICK_SPACING_PX = 90;
 const MARGIN_RIGHT_PX = 16;
 
 /** True for the kinds of event that are turning points of a run. The diagram draws them larger, and labels them if there is room. */
-export function isMajorEvent(kind: string): boolean {
+function isMajorEvent(kind: string): boolean {
   return (
     kind === 'raft.role-changed' ||
     kind === 'owner.elected' ||
@@ -99,7 +99,7 @@ export interface SpaceTimeInput {
  * Sorts processes into lanes: the upstream cluster first (clients, PD, stores, etcd, captures), then the downstream cluster. The order
  * within a kind is kept.
  */
-export function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
+function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
   const key = (row: ProcessRow) => (row.cluster === 'recovery' ? 10 : 0) + serverTraitsOf(row.kind).rank;
   return [...processes].sort((a, b) => key(a) - key(b));
 }

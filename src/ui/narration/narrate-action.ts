@@ -49,7 +49,7 @@ interface Narration<A> {
   doneAt?(action: A, data: CommandNarrationData): SimTime | undefined;
 }
 
-export interface TimedReply {
+interface TimedReply {
   readonly at: SimTime;
   readonly words: string;
 }

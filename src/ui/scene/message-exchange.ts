@@ -7,7 +7,7 @@ import { storeIdOf } from '../base/server-name.ts';
 import type { KeyWrite } from '../subjects/replicas.ts';
 import type { WriteProgress } from './writes.ts';
 
-export interface Message {
+interface Message {
   readonly from: StoreId;
   readonly to: StoreId;
   /** The fraction of its way that the message has travelled, from 0 to 1. */

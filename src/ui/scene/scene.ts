@@ -27,7 +27,7 @@ export interface SceneStore {
 }
 
 /** A tally towards a majority of disks, votes or running stores, with a dot for each store. */
-export interface MajorityTally {
+interface MajorityTally {
   readonly of: 'disks' | 'votes' | 'running';
   readonly dots: readonly VoteDot[];
 }

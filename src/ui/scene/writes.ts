@@ -9,7 +9,7 @@ import type { ReplicaLogEntry, KeyWrite } from '../subjects/replicas.ts';
 const FRESH_ENTRY_US = 300_000;
 
 /** The state of one store's copy of a write. */
-export interface ReplicaWriteState {
+interface ReplicaWriteState {
   /**
    * The copy is `missing` once the write is committed without this store, and `ignored` once the leader has committed another entry at its
    * index.

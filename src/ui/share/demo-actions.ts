@@ -11,7 +11,7 @@ import type { DesignClick } from './design-clicks.ts';
  */
 
 /** A call of the Playwright driver that clicks one of the four main action buttons, or a design's button. */
-export type DriverActionCall =
+type DriverActionCall =
   | { readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture'; readonly target: JsonObject }
   | ({ readonly method: 'verb' } & DesignClick);
 

@@ -2,7 +2,7 @@ import { escapeHtml } from '../../base/text.ts';
 import type { EmbedView } from '../state/tools.ts';
 
 /** Returns the URL that embeds one pane of a run. The URL has a version, since other people's pages depend on it. */
-export function embedAddress(link: string, pane: EmbedView): string {
+function embedAddress(link: string, pane: EmbedView): string {
   const [page = '', hash = ''] = link.split('#');
   const baseUrl = page.replace(/\?.*$/, '');
   return `${baseUrl}?embed=v1&view=${pane}#${hash}`;

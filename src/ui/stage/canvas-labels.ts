@@ -15,7 +15,7 @@ const DOT_CLEARANCE_PX = 3;
 export type Anchor = Point & Pick<TextStyle, 'align'>;
 
 /** A label that a painter asks for. A text may have several lines. */
-export interface CanvasLabel extends Omit<Label, 'boxesOf'> {
+interface CanvasLabel extends Omit<Label, 'boxesOf'> {
   readonly kind: (typeof KINDS)[number];
   readonly style: TextStyle;
   readonly at: readonly Anchor[];

@@ -27,7 +27,7 @@ export function linkFaultText({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'ad
   return problems.join(', ');
 }
 
-export function peerRole(peer: PeerRow): string {
+function peerRole(peer: PeerRow): string {
   if (peer.learner) return say.roles.learner;
   const role = say.roles[peer.role];
   return peer.member === 'incoming' || peer.member === 'demoting'
@@ -36,7 +36,7 @@ export function peerRole(peer: PeerRow): string {
 }
 
 /** Returns a replica's accessible name: its Region, role and store, and anything that is wrong with it. */
-export function peerName(frame: Frame, peer: PeerRow): string {
+function peerName(frame: Frame, peer: PeerRow): string {
   const health = storesById(frame.stores).get(peer.store)?.health ?? 'up';
   const note = peer.note === '' ? '' : `, ${say.notes[peer.note]}`;
   const healthSuffix = health === 'up' ? '' : `, ${say.health[health]}`;

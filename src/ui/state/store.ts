@@ -48,7 +48,7 @@ export interface DiagramState {
 }
 
 /** Whether the run that was asked for last is opening, open or failed. Only `RunOpener` writes it. */
-export type Navigation = { readonly status: 'opening' | 'open' } | Crash;
+type Navigation = { readonly status: 'opening' | 'open' } | Crash;
 
 export interface Crash {
   readonly status: 'failed';

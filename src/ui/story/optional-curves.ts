@@ -26,7 +26,7 @@ export function drawsRunWithoutClick({ state, narrative }: PaintContext): boolea
  * Returns the optional curves that are switched on for one plot. A variant run is compared by its p99 write latency, so that curve is added
  * too.
  */
-export function enabledOptionalCurves(
+function enabledOptionalCurves(
   { state, colours }: PaintContext,
   plot: OptionalCurve['plot'],
 ): OptionalCurve[] {

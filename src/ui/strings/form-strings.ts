@@ -1,7 +1,7 @@
 import type { ActionKind } from '../../model/command.ts';
 
 /** A form field's label. An optional parameter also has a text that says what applies while the field is empty. */
-export type FieldStrings = string | readonly [label: string, ifEmpty: string];
+type FieldStrings = string | readonly [label: string, ifEmpty: string];
 
 export type ActionFormStrings = readonly [
   title: string,

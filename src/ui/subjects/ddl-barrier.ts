@@ -49,7 +49,7 @@ export interface DdlBarrier {
 }
 
 /** A row change: its age, its row's handle, and whether it went wrong. */
-export type RowChangeDot = readonly [ageMs: number, handle: number, isWrong: boolean];
+type RowChangeDot = readonly [ageMs: number, handle: number, isWrong: boolean];
 
 export interface TableLane {
   /** The table as it is upstream; null once it is dropped. */

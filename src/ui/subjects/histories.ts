@@ -18,14 +18,14 @@ export interface CommitHistoriesDiagramSubject {
   readonly bank: { readonly accounts: number; readonly sum: number } | null;
 }
 
-export interface UpstreamTxn {
+interface UpstreamTxn {
   readonly ts: Ts;
   readonly state: 'whole' | 'torn' | 'missing';
   /** For at most two of the transaction's rows, the ts of the downstream commit that delivered the row; null for a row that has not arrived. */
   readonly arrivals: readonly (Ts | null)[];
 }
 
-export interface DownstreamCommit {
+interface DownstreamCommit {
   readonly ts: Ts;
   readonly rows: number;
   /** The sum of all accounts after this commit; null until all accounts are known. */
@@ -34,7 +34,7 @@ export interface DownstreamCommit {
 }
 
 /** The drawn items of a longer list, before and after the syncpoint, and how many are left out. */
-export interface ItemsAroundSyncpoint<T> {
+interface ItemsAroundSyncpoint<T> {
   readonly before: readonly T[];
   readonly after: readonly T[];
   readonly hidden: number;

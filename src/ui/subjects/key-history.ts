@@ -3,14 +3,14 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** A write that was acknowledged to its client. A null `value` is a delete. */
-export interface AckedKeyVersion {
+interface AckedKeyVersion {
   readonly request: number;
   readonly at: SimTime;
   readonly ts: Ts;
   readonly value: string | null;
 }
 
-export interface ReadResult {
+interface ReadResult {
   readonly request: number;
   readonly at: SimTime;
   /** When the client sent the request. */

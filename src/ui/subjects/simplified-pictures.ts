@@ -37,7 +37,7 @@ export interface ClusterPicture {
   }[];
 }
 
-export interface SimplifiedLockMarker {
+interface SimplifiedLockMarker {
   readonly column: number;
   readonly isSolid: boolean;
   readonly isMany: boolean;

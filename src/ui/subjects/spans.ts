@@ -15,7 +15,7 @@ import { pdNowMs } from '../base/timestamps.ts';
  */
 export type SpanAssignmentState = 'prepares' | 'writes' | 'stops' | 'orphan';
 
-export interface SpanColumn {
+interface SpanColumn {
   readonly span: string;
   readonly startWords: string;
   readonly endWords: string;

@@ -11,7 +11,7 @@ import { pdNowMs, tsMs } from '../base/timestamps.ts';
 import { say } from '../strings/index.ts';
 
 /** The number of colours that distinguish transactions. The first is the accent colour. */
-export const TXN_COLOUR_COUNT = 4;
+const TXN_COLOUR_COUNT = 4;
 /** The most transactions that are drawn besides the named ones, the followed one and what they wait for. Those that hold a resolved ts back are chosen first. */
 const BLOCKING_MAX = 3;
 /**

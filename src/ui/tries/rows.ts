@@ -157,7 +157,7 @@ export function labelOf(
   return commandLabel(command, all, namesOf(scenario));
 }
 
-export function tellOnStage(statement: Statement, scenario: ScenarioDoc): string {
+function tellOnStage(statement: Statement, scenario: ScenarioDoc): string {
   const text = tell(statement, namesOf(scenario));
   return statement[0].startsWith('wait.') ? sentenceCase(text) : text;
 }

@@ -44,7 +44,7 @@ export function targetedStore(ctx: NemesisContext): StoreRow | undefined {
 }
 
 /** Draws a Region, preferring busy ones: a fault in an idle Region races with nothing. */
-export function drawBusyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
+function drawBusyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
   return drawByWeight(
     upstreamRegions(frame),
     ({ writeQps, readQps }) => 1 + Math.ceil(writeQps + readQps / 4),

@@ -24,7 +24,7 @@ import { streamViolations } from './streaming.ts';
 import type { StreamViolations } from './streaming.ts';
 
 /** Messages for the violations that checks find. Each message id begins with the id of its check. */
-export type Violations = RaftViolations &
+type Violations = RaftViolations &
   RegionViolations &
   WriteViolations &
   TxnViolations &

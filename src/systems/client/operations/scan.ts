@@ -12,7 +12,7 @@ import type { OpSpec, ClientThread } from '../client-thread.ts';
 export type ScanSpec = OpSpec & ScanRange & { readonly op: 'scan' };
 
 /** The largest `limit` that a scan accepts (client-go: rawkv.MaxRawKVScanLimit). */
-export const SCAN_LIMIT_MAX = 10_240;
+const SCAN_LIMIT_MAX = 10_240;
 
 const REQUEST_BYTES = 64;
 const ROWS_SHOWN_MAX = 12;

@@ -61,7 +61,7 @@ export type Statement = Update | { readonly type: 'commit' | 'rollback' };
  * An UPDATE statement that sets the note column of bank accounts. With `amount`, it also moves that amount from the first account to the
  * second, if the balance suffices.
  */
-export interface Update {
+interface Update {
   readonly type: 'update';
   readonly keys: readonly string[];
   readonly noteBytes: number;

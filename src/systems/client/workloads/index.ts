@@ -16,7 +16,7 @@ import type { RangesSpec } from './ranges.ts';
 import { YcsbWorkload } from './ycsb.ts';
 import type { YcsbSpec } from './ycsb.ts';
 
-export type { BankSpec, CounterSpec, LocksSpec, MixedSpec, YcsbSpec };
+export type { BankSpec, CounterSpec };
 
 /** The spec of any workload, in the same shape as in a scenario document. */
 export type WorkloadSpec =

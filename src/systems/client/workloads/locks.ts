@@ -19,7 +19,7 @@ export interface LocksSpec extends WorkloadBase {
   readonly thinkUs: number;
 }
 
-export const FREE = 'free';
+const FREE = 'free';
 
 /** What a client thread knows about the lock that it competes for. */
 interface LockView {

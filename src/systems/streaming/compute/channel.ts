@@ -49,7 +49,7 @@ export class Input {
   }
 }
 
-export function rowsIn(items: readonly InputItem[]): number {
+function rowsIn(items: readonly InputItem[]): number {
   let rows = 0;
   for (const item of items) {
     if (item.is === 'rows') rows += item.changes.length;

@@ -10,7 +10,7 @@ import { SqlSink } from './sql/index.ts';
 import { StorageSink } from './storage/index.ts';
 import { TikvSink } from './tikv/index.ts';
 
-export type { SpanScope, SpanSink } from './span-sink.ts';
+export type { SpanSink } from './span-sink.ts';
 
 /** Creates the sink of one span from its changefeed's URI. Rows at or below `startTs` are already at the target. */
 export function makeSink(uri: string, scope: SpanScope, startTs: Ts, context: CaptureContext): SpanSink {

@@ -24,7 +24,7 @@ export interface LockResolution {
 }
 
 /** A request about one key. */
-export interface KeyRequest {
+interface KeyRequest {
   readonly key: string;
   readonly body: KvBody;
 }

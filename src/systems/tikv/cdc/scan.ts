@@ -44,7 +44,7 @@ export function readChunk({ cf, snapshot, range, position, downstream }: Scan, i
  * key's newest version, if that is newer than the checkpoint. Versions in between are skipped: a subscriber gets the current state, not the
  * history.
  */
-export function scanChunk(
+function scanChunk(
   snapshot: KvSnapshot,
   range: KeyRange,
   position: string,
@@ -121,7 +121,7 @@ export function scanLocks(
 }
 
 /** Reads a chunk of the versions that transactions committed after the checkpoint (TiKV, DeltaScanner). */
-export function scanCommits(
+function scanCommits(
   snapshot: KvSnapshot,
   range: KeyRange,
   position: string,

@@ -35,7 +35,7 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void 
 }
 
 /** Applies entries, but stops at a CommitMerge whose source peer is not ready. The remaining entries wait in `peer.applying`. */
-export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: ActorContext): void {
+function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: ActorContext): void {
   peer.applying = SHARED_EMPTY_LIST;
   for (const task of tasks) {
     const next = applyEntries(s, peer, task.entries, task.next, ctx);

@@ -142,7 +142,7 @@ function confChangeOf(command: ChangePeersCommand): AnyConfChange {
 /* ---- at apply ---------------------------------------------------------------------------------------------------------- */
 
 /** Returns the Region after the change. Its confVer increases by the number of changed peers. */
-export function changedRegion(region: Region, command: ChangePeersCommand): Region {
+function changedRegion(region: Region, command: ChangePeersCommand): Region {
   const { confVer, version } = region.epoch;
   let peers = region.peers;
   let changeCount = command.changes.length;

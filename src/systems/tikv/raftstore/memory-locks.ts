@@ -20,7 +20,7 @@ import { traceTxn } from './trace-txn.ts';
  */
 
 /** The modelled size of an in-memory lock: two record keys and the lock's fields. */
-export const MEMORY_LOCK_BYTES = 128;
+const MEMORY_LOCK_BYTES = 128;
 
 /** Stores new locks in memory. Returns false if the Region has no room for them, or if a leader transfer or merge is under way. */
 export function keepInMemory(

@@ -103,7 +103,7 @@ function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
 }
 
 /** Returns the parent after the split, and the new Regions in key order. */
-export function splitRegion(region: Region, command: SplitCommand): [Region, Region[]] {
+function splitRegion(region: Region, command: SplitCommand): [Region, Region[]] {
   const epoch = { confVer: region.epoch.confVer, version: region.epoch.version + command.splitKeys.length };
   let startKey = region.startKey;
   const children = command.splitKeys.map((splitKey, i): Region => {

@@ -168,7 +168,7 @@ export interface PendingConfChange {
 }
 
 /** TiKV's initial log position: a bootstrapped or split-off Region begins after it. */
-export const INIT_INDEX = INITIAL_LOG_INDEX;
+const INIT_INDEX = INITIAL_LOG_INDEX;
 export const INIT_TERM = 5;
 
 /**

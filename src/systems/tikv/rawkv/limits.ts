@@ -5,9 +5,9 @@ import type { ClientFailure } from '../../../model/words/clients.ts';
 /** The limits on the keys and values that RawKV accepts. */
 
 /** The maximum key size, storage.max-key-size (tikv: src/storage/config.rs). */
-export const KEY_BYTES_MAX = 8 * 1_024;
+const KEY_BYTES_MAX = 8 * 1_024;
 /** The maximum size of a Raft entry, raftstore.raft-entry-max-size (tikv: components/raftstore/src/store/config.rs). */
-export const ENTRY_BYTES_MAX = 8 * 1_024 * 1_024;
+const ENTRY_BYTES_MAX = 8 * 1_024 * 1_024;
 
 /** First byte of an encoded raw key. */
 const RAW_MODE = 'r';

@@ -200,7 +200,7 @@ export interface KvPessimisticRollback extends KvCleanup {
   readonly startTs: Ts;
 }
 
-export interface KvPessimisticRollbackResponse extends KvResponse {
+interface KvPessimisticRollbackResponse extends KvResponse {
   readonly kind: 'kv.pessimistic-rollback-response';
 }
 
@@ -233,7 +233,7 @@ export interface KvCommit extends KvRequest {
   readonly sourceTs: readonly Ts[];
 }
 
-export interface KvCommitResponse extends KvResponse {
+interface KvCommitResponse extends KvResponse {
   readonly kind: 'kv.commit-response';
 }
 
@@ -244,7 +244,7 @@ export interface KvRollback extends KvRequest {
   readonly startTs: Ts;
 }
 
-export interface KvRollbackResponse extends KvResponse {
+interface KvRollbackResponse extends KvResponse {
   readonly kind: 'kv.rollback-response';
 }
 
@@ -303,7 +303,7 @@ export interface KvResolveLock extends KvCleanup {
   readonly keys: readonly string[];
 }
 
-export interface KvResolveLockResponse extends KvResponse {
+interface KvResolveLockResponse extends KvResponse {
   readonly kind: 'kv.resolve-lock-response';
 }
 
@@ -315,7 +315,7 @@ export interface KvTxnHeartBeat extends KvRequest {
   readonly adviseTtlMs: number;
 }
 
-export interface KvTxnHeartBeatResponse extends KvResponse {
+interface KvTxnHeartBeatResponse extends KvResponse {
   readonly kind: 'kv.txn-heart-beat-response';
   readonly ttlMs: number;
 }

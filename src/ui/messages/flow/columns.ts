@@ -19,7 +19,7 @@ interface Timed {
 }
 
 /** A message's arrow between two lanes, which are given by their indexes. */
-export interface LaneArrow {
+interface LaneArrow {
   readonly from: number;
   readonly to: number;
   readonly message: MessageFlowArrow;

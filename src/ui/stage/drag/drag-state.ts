@@ -25,7 +25,7 @@ export type DragState =
   | { readonly what: 'zone'; readonly zone: ZoneId; readonly pulled: number };
 
 /** A zone must be dragged at least this many pixels for the release to take effect. */
-export const ZONE_DRAG_PX = 36;
+const ZONE_DRAG_PX = 36;
 
 /** Returns the action that releasing a dragged zone would take; null until the zone is dragged far enough. */
 export function zoneDragAction(pulled: number): 'killAz' | 'restartAz' | null {

@@ -19,8 +19,8 @@ import { Batch, SinkHost } from './sink-host.ts';
 import { SinkWorker } from './sink-worker.ts';
 import { US_PER_S } from '../../../../model/time.ts';
 
-export const R_KEY_AFFINITY = 'R-KEY-AFFINITY';
-export const R_OP_ORDER = 'R-OP-ORDER';
+const R_KEY_AFFINITY = 'R-KEY-AFFINITY';
+const R_OP_ORDER = 'R-OP-ORDER';
 export const R_CKPT_AFTER_FLUSH = 'R-CKPT-AFTER-FLUSH';
 
 const REQUEST_BYTES = 64;
@@ -251,7 +251,7 @@ class RawHost extends SinkHost {
 /**
  * Converts a row to a raw write. A value with an expiry gets its remaining TTL by this capture's clock, or is deleted if it has expired.
  */
-export function pairOf({ key, value, ts, expireS }: CdcRow, wallMs: number): RawPair {
+function pairOf({ key, value, ts, expireS }: CdcRow, wallMs: number): RawPair {
   if (expireS === undefined || value === null) return { key, value, sourceTs: ts };
   const ttlS = expireS - Math.floor(wallMs / 1_000);
   return ttlS <= 0 ? { key, value: null, sourceTs: ts } : { key, value, sourceTs: ts, ttlS };

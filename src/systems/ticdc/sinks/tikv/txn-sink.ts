@@ -14,7 +14,7 @@ import { Batch } from './sink-host.ts';
 import { TxnWriterHost } from './txn-writer.ts';
 import type { SleptTimer, TxnWriter } from './txn-writer.ts';
 
-export const R_TXN_SINK_WHOLE = 'R-TXN-SINK-WHOLE';
+const R_TXN_SINK_WHOLE = 'R-TXN-SINK-WHOLE';
 
 /**
  * The options of downstream transactions. As in client-go, the locks of a small transaction have a TTL of 3 s, in case this capture dies.

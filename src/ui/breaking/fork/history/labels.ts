@@ -17,7 +17,7 @@ import type { BarFormatters, ForkFormatters } from '../../../strings/fork-string
 import { processLaneName, forkStrings } from '../describe-fork.ts';
 
 /** The style of a state bar in the diagram of a race. `owed` marks something that should have happened by now. */
-export type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
+type BarStyle = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
 
 const BAR_STYLE_BY_STATE: Readonly<Record<RaceStateId, BarStyle>> = {
   leads: 'role',

@@ -11,7 +11,7 @@ export const READ_METHODS_ZH: Readonly<Record<ReadMethod, string>> = {
 };
 
 /** The Chinese names of the commit protocols. */
-export const COMMIT_PROTOCOLS_ZH = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
+const COMMIT_PROTOCOLS_ZH = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
 
 export const clientsZh: TranslationsFor<ClientSentences> = {
   'failure.timed-out': '超时',

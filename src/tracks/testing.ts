@@ -8,7 +8,7 @@ import type { TrackWords } from './labels.ts';
 
 const NAMES = displayNames({ azs: [] }, nameWordsEn);
 
-/** The Timeline's words outside the page. */
+/** The Timeline's English words, for tests that have neither the page nor an incident report to supply them. */
 export const ENGLISH_TRACK_WORDS: TrackWords = {
   labels: ENGLISH_TRACK_LABELS,
   say: (statement) =>
