@@ -124,12 +124,9 @@ function sampleOf(
       );
     case 'TSTypeReference': {
       const name = type.typeName.type === 'Identifier' ? type.typeName.name : '';
+      if (name in EXAMPLES) return pick(EXAMPLES[name] ?? []);
       const declared = declaredTypes.get(name);
-      return name in EXAMPLES
-        ? pick(EXAMPLES[name] ?? [])
-        : declared === undefined
-          ? 'other'
-          : sample(declared);
+      return declared === undefined ? 'other' : sample(declared);
     }
     default:
       return 'other';

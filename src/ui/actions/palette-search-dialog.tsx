@@ -176,7 +176,7 @@ function TypedRow({
       ([why]) => setRefused(why ? { text, why: tell(why, names) } : null),
       page.crashed,
     );
-  }, [page, text, action, isChecked]);
+  }, [page, text, action, isChecked, names]);
   const run = async () => {
     if (!action.ok || onTyped === null || isAsking.current) return;
     isAsking.current = true;

@@ -25,14 +25,14 @@ export function StreamClusterHeader({
     value: T,
     all: readonly T[],
     statement: (value: string) => string,
-    names: Readonly<Record<string, string>> = {},
+    labels: Readonly<Record<string, string>> = {},
   ) => (
     <label>
       {label}{' '}
       <Select
         value={value}
         options={[...new Set([...all, value])]}
-        labelOf={(each) => names[String(each)] ?? String(each)}
+        labelOf={(each) => labels[String(each)] ?? String(each)}
         onChange={(each) => performAction({ do: 'sql', text: statement(String(each)), stream: id })}
       />
     </label>

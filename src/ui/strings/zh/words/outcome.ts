@@ -4,12 +4,11 @@ import { countOfRegions } from '../../../../model/words/outcome.ts';
 import type { RegionIdsOrCount, OutcomeSentences } from '../../../../model/words/outcome.ts';
 import type { TranslationsFor } from '../../../../model/words/statement.ts';
 
-export const regionsNamedZh = (regions: RegionIdsOrCount, names = RAW_IDS) =>
-  typeof regions === 'number' || regions.length > 4
-    ? `${formatCount(countOfRegions(regions))} 个 Region`
-    : regions.length === 1
-      ? regions.map(names.region).join()
-      : `Region ${regions.join('、')}`;
+export function regionsNamedZh(regions: RegionIdsOrCount, names = RAW_IDS): string {
+  if (typeof regions === 'number' || regions.length > 4)
+    return `${formatCount(countOfRegions(regions))} 个 Region`;
+  return regions.length === 1 ? regions.map(names.region).join() : `Region ${regions.join('、')}`;
+}
 
 export const outcomeZh: TranslationsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}；最后一个错误：${error}`,
