@@ -5,6 +5,7 @@ import { minMaxOf } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailureResult } from '../../scenario/layouts/cells.ts';
 import type { LayoutFailure } from '../../scenario/layouts/failures.ts';
 import { isImportedLayout } from '../../scenario/layouts/layout.ts';
+import { processName } from '../base/server-name.ts';
 import { say, translateStory, namesOf } from '../strings/index.ts';
 import type { LayoutColumn } from './columns.ts';
 import { pastedClusterStore } from '../state/pasted-cluster.ts';
@@ -153,7 +154,7 @@ export function explainFailureCell(
     failure.kind === 'store' &&
       killed !== undefined &&
       isImportedLayout(layout) &&
-      words.killed(killed.replace('-', ' ')),
+      words.killed(processName(killed)),
     words.from(name(failure.from)),
     stoppedRealIds.length > 0 && words.stopped(stoppedRealIds),
     remedy === null && pdZone !== null && words.leaders(leaderZones.map(name).join(', '), name(pdZone)),
