@@ -13,6 +13,7 @@ import {
   thing,
   TOOL_NAMES,
 } from './helpers.ts';
+import { ANY_TEXT, exactly, say } from './strings.ts';
 
 const RULES = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'];
 
@@ -46,23 +47,23 @@ async function faults(page: Page, over = ''): Promise<readonly string[]> {
 /** Dialogs by their keys, and by how the page names what has none. */
 const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<void>])[] = [
   ['Scenarios', (page) => page.keyboard.press('g')],
-  ['Legend and keyboard shortcuts', (page) => page.keyboard.press('?')],
-  ['Glossary', (page) => page.keyboard.press('h')],
-  ['Commands', (page) => page.keyboard.press('ControlOrMeta+k')],
-  ['Share', (page) => page.getByRole('button', { name: 'Share', exact: true }).click()],
+  [say.help.title, (page) => page.keyboard.press('?')],
+  [say.glossary.title, (page) => page.keyboard.press('h')],
+  [say.palette.title, (page) => page.keyboard.press('ControlOrMeta+k')],
+  [say.sharing.title, (page) => page.getByRole('button', { name: say.header.share, exact: true }).click()],
   [
-    'Menu',
+    say.header.menu,
     async (page) => {
       await openMenu(page);
     },
   ],
-  ['Run until', (page) => page.keyboard.press('u')],
-  ['Chart series', (page) => page.getByRole('button', { name: 'Write latency' }).click()],
+  [say.until.title, (page) => page.keyboard.press('u')],
+  [say.latency.choose, (page) => page.getByRole('button', { name: say.story.chart.latency }).click()],
   [
-    'Messages to show',
+    say.map.families,
     async (page) => {
       await page.evaluate(() => window.raftide.show({ view: 'spacetime' }));
-      await page.getByRole('button', { name: 'Kinds' }).click();
+      await page.getByRole('button', { name: say.spacetime.kinds }).click();
     },
   ],
 ];
@@ -73,12 +74,12 @@ test('neither the stage nor a tool has an accessibility fault @full', async ({ p
   await openAt(page, 'first-light', '20s');
   expect.soft(await faults(page)).toEqual([]);
 
-  await openTool(page, 'Inspector');
+  await openTool(page, say.dock.tools.inspector);
   await expect(page.locator('[data-view=servers]')).toBeVisible();
   expect.soft(await faults(page), 'with the dock open').toEqual([]);
 
   await thing(page, leaderName(4)).click();
-  await expect(inspector(page).getByRole('button', { name: 'Actions' })).toBeVisible();
+  await expect(inspector(page).getByRole('button', { name: say.story.verbs.title })).toBeVisible();
   expect.soft(await faults(page, '[data-view=details]'), 'with a selection').toEqual([]);
 
   for (const name of TOOL_NAMES) {
@@ -97,7 +98,7 @@ test('no dialog, menu or popover has an accessibility fault @full', async ({ pag
     await expect(page.getByRole('dialog')).toHaveCount(0);
   }
   await page.locator('[data-caption] .term').first().click();
-  await expect(page.getByRole('dialog').getByRole('button', { name: 'All terms' })).toBeVisible();
+  await expect(page.getByRole('dialog').getByRole('button', { name: say.glossary.all })).toBeVisible();
   expect.soft(await faults(page, '[role=dialog]'), 'a term').toEqual([]);
   await page.keyboard.press('Escape');
   await thing(page, /^store 1$/).click({ button: 'right' });
@@ -109,8 +110,8 @@ test('the narrow page has no accessibility fault', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'first-light', '20s');
   expect.soft(await faults(page), 'with the dock closed').toEqual([]);
-  await openTool(page, 'Inspector');
-  expect.soft(await faults(page), 'Inspector').toEqual([]);
+  await openTool(page, say.dock.tools.inspector);
+  expect.soft(await faults(page), say.dock.tools.inspector).toEqual([]);
   for (const name of partOf(TOOL_NAMES)) {
     await openTool(page, name);
     expect.soft(await faults(page, '[data-view=details]'), name).toEqual([]);
@@ -119,9 +120,9 @@ test('the narrow page has no accessibility fault', async ({ page }) => {
 
 test('everything on the stage and in Servers has a role and a name', async ({ page }) => {
   await openAt(page, 'first-light', '20s');
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   const names = await page
-    .getByRole('region', { name: /^Stores and Regions of/ })
+    .getByRole('region', { name: exactly(say.story.map(ANY_TEXT)) })
     .or(servers)
     .getByRole('button')
     .evaluateAll((buttons) =>

@@ -6,6 +6,7 @@ import { decodeLink, encodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import { act, copiedBy, expect, freshTest, open, openAt, openTool, seek, test } from './helpers.ts';
 import { tabTo } from './keys.ts';
+import { ANY_NUMBER, say, startingWith } from './strings.ts';
 
 test('what was done is told with captions, at a moment and at an event @full', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
@@ -13,18 +14,18 @@ test('what was done is told with captions, at a moment and at an event @full', a
   await seek(page, '2.4s');
   await page.evaluate(() => window.raftide.select('region:2'));
 
-  const script = await openTool(page, 'Script');
+  const script = await openTool(page, say.dock.tools.script);
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
-  await script.getByLabel('Title').fill('A split of mine');
-  await script.getByLabel('New caption').fill('Two seconds and a bit.');
-  await script.getByRole('button', { name: 'Add caption' }).click();
-  await script.getByLabel('New caption').fill('The last thing of Region 2.');
+  await script.getByLabel(say.author.name).fill('A split of mine');
+  await script.getByLabel(say.author.newCaption).fill('Two seconds and a bit.');
+  await script.getByRole('button', { name: say.author.addButton }).click();
+  await script.getByLabel(say.author.newCaption).fill('The last thing of Region 2.');
   await script.getByRole('radio', { name: /^when this happens/ }).check();
-  await script.getByRole('button', { name: 'Add caption' }).click();
+  await script.getByRole('button', { name: say.author.addButton }).click();
   // The story's own welcome is said otherwise, and its second caption goes.
-  await script.getByLabel('Caption 1', { exact: true }).fill('Watch Region 2.');
-  await script.getByRole('button', { name: 'Remove caption 2' }).click();
+  await script.getByLabel(say.author.caption(1), { exact: true }).fill('Watch Region 2.');
+  await script.getByRole('button', { name: say.author.remove(2) }).click();
   await expect(page.getByRole('heading', { name: 'A split of mine' })).toBeVisible();
   await expect(page.locator('[data-caption]')).toContainText(
     /Two seconds and a bit|The last thing of Region 2/,
@@ -46,23 +47,25 @@ test('what was done is told with captions, at a moment and at an event @full', a
 test('a story is told by keyboard alone, and saved as a file', async ({ page }) => {
   await openAt(page, 'h5-merge-without-flush', '0.5s');
   await page.keyboard.press('e');
-  const script = page.getByRole('tabpanel', { name: 'Script' });
+  const script = page.getByRole('tabpanel', { name: say.dock.tools.script });
   await expect(script).toBeVisible();
   const reach = (name: string, role: 'textbox' | 'button') =>
     tabTo(page, script.getByRole(role, { name, exact: true }));
-  await reach('New caption', 'textbox');
+  await reach(say.author.newCaption, 'textbox');
   await page.keyboard.type('Half a second.');
-  await reach('Add caption', 'button');
+  await reach(say.author.addButton, 'button');
   await page.keyboard.press('Enter');
   await expect(
-    script.getByRole('textbox', { name: /^Caption \d/ }).filter({ hasText: 'Half a second.' }),
+    script
+      .getByRole('textbox', { name: startingWith(say.author.caption(ANY_NUMBER)) })
+      .filter({ hasText: 'Half a second.' }),
   ).toHaveCount(1);
-  await reach('Title', 'textbox');
+  await reach(say.author.name, 'textbox');
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('By keys alone');
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Share', exact: true }).press('Enter');
-  await page.getByRole('button', { name: 'Save as file' }).press('Enter');
+  await page.getByRole('button', { name: say.header.share, exact: true }).press('Enter');
+  await page.getByRole('button', { name: say.sharing.saveDocument }).press('Enter');
   const file: unknown = JSON.parse(readFileSync(await (await saving).path(), 'utf8'));
   expect(file).toMatchObject({ title: 'By keys alone' });
   expect(JSON.stringify(file)).toContain('"caption":"Half a second."');
@@ -71,33 +74,33 @@ test('a story is told by keyboard alone, and saved as a file', async ({ page }) 
 test('a moment outside of the run is refused in one line', async ({ page }) => {
   await openAt(page, 'h5-merge-without-flush', '0.5s');
   await page.keyboard.press('e');
-  const script = page.getByRole('tabpanel', { name: 'Script' });
-  await script.getByLabel('Time of caption 1').fill('soon');
-  await script.getByLabel('Title').fill('Still applied');
+  const script = page.getByRole('tabpanel', { name: say.dock.tools.script });
+  await script.getByLabel(say.author.at(1)).fill('soon');
+  await script.getByLabel(say.author.name).fill('Still applied');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Still applied' })).toBeVisible();
   await expect(script.getByRole('alert')).toContainText('soon is not a');
-  await expect(script.getByLabel('Time of caption 1')).toHaveValue('soon');
+  await expect(script.getByLabel(say.author.at(1))).toHaveValue('soon');
 });
 
 freshTest('no way of leaving the form loses typed words', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, '#/first-light?t=1s');
-  const script = await openTool(page, 'Script');
+  const script = await openTool(page, say.dock.tools.script);
   const [shown, unfinished] = [
-    script.getByLabel('Caption 2', { exact: true }),
-    script.getByLabel('New caption'),
+    script.getByLabel(say.author.caption(2), { exact: true }),
+    script.getByLabel(say.author.newCaption),
   ];
   await expect(unfinished).toBeInViewport({ ratio: 1 });
   await unfinished.fill('Half a');
   const ways = {
     'another tool': async () => {
-      await openTool(page, 'Log');
-      await openTool(page, 'Script');
+      await openTool(page, say.dock.tools.log);
+      await openTool(page, say.dock.tools.script);
     },
     'a slow click on the stage': async () => {
       await page.locator('.stage [data-ref="store:2"]').first().click({ delay: 100 });
-      await expect(script.getByLabel('Points at').first()).toHaveValue('store:2');
+      await expect(script.getByLabel(say.author.points).first()).toHaveValue('store:2');
     },
     'a reload': () => page.reload(),
     'another story': async () => {
@@ -113,7 +116,7 @@ freshTest('no way of leaving the form loses typed words', async ({ page }) => {
     await expect(unfinished, way).toHaveValue('Half a');
   }
   await shown.fill('In the link.');
-  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
+  const link = await copiedBy(page, page.getByRole('button', { name: say.header.copyLink }));
   await page.goto('about:blank');
   await open(page, link.replace(/&tool=\w+/, ''));
   await expect(page.locator('[data-caption]')).toHaveText('In the link.');
@@ -137,13 +140,13 @@ test('a caption whose event does not come stays in the link, and can be rebound'
   await expect(page.getByRole('alert')).toContainText('“A new leader.”');
   await seek(page, '2.8s');
   await page.evaluate(() => window.raftide.select('region:2'));
-  const script = await openTool(page, 'Script');
-  await expect(script).toContainText('does not happen in this run');
+  const script = await openTool(page, say.dock.tools.script);
+  await expect(script).toContainText(say.author.never);
   const copied = async () =>
-    orThrow(await decodeLink(await copiedBy(page, page.getByRole('button', { name: 'Copy link' })))).doc
-      .beats;
+    orThrow(await decodeLink(await copiedBy(page, page.getByRole('button', { name: say.header.copyLink }))))
+      .doc.beats;
   expect((await copied())[1]).toMatchObject({ caption: 'A new leader.', on: { kind: 'process.paused' } });
-  await script.getByRole('button', { name: 'Rebind caption 2' }).click();
+  await script.getByRole('button', { name: say.author.rebindCaption(2) }).click();
   await script.getByRole('button', { name: /becomes leader/ }).click();
   await expect(script).toContainText('election no. 2 of Region 2');
   await expect(page.getByRole('alert')).toBeHidden();

@@ -3,14 +3,15 @@ import { badLinks } from '../src/scenario/testing.ts';
 import type { Page } from '@playwright/test';
 import { oneOfEach, partOf } from '../tests/matrix.ts';
 import { act, endVisit, expect, frameOf, momentOf, open, openAt, pause, test, upstream } from './helpers.ts';
+import { say, titleOf } from './strings.ts';
 
 /** The page must say what is wrong, show the default story, and go on. */
 async function expectBanner(page: Page, words: RegExp): Promise<void> {
   await expect(page.getByRole('alert')).toContainText(words);
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('A healthy cluster');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(titleOf('healthy-cluster'));
   const from = (await frameOf(page)).traceLength;
   await expect.poll(async () => (await frameOf(page)).traceLength).toBeGreaterThan(from);
-  await page.getByRole('alert').getByRole('button', { name: 'Close' }).click();
+  await page.getByRole('alert').getByRole('button', { name: say.errors.close }).click();
   await expect(page.getByRole('alert')).toHaveCount(0);
 }
 
@@ -133,7 +134,7 @@ test('a bad document or moment given to a script is a failure, not a throw', asy
     expect(answer.ok).toBe(false);
     if (!answer.ok) expect(answer.error).toMatch(/\S/);
   }
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('First light');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(titleOf('first-light'));
 });
 
 test('bad links one after another, of every kind, never blank the page @full', async ({ page }) => {
@@ -166,7 +167,7 @@ test('bad links one after another, of every kind, never blank the page @full', a
   }
   // It still does what it is for.
   await page.goto('./#/first-light?seed=3');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('First light');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(titleOf('first-light'));
   const from = (await frameOf(page)).at;
   await page.evaluate(() => window.raftide.play());
   await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(from);

@@ -5,29 +5,28 @@ import { partOf } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import { badLabels } from './labels.ts';
 import { expect, open, openAt, pause, save, test } from './helpers.ts';
+import { forkEn, say, startingWith } from './strings.ts';
 
 const caption = '[data-view=breaking] [data-caption]';
 
 test('a rule’s story ends with the same run without the rule, stopped at the damage', async ({ page }) => {
   await openAt(page, 'half-committed', '8s');
-  await page.getByRole('button', { name: 'Now break it', exact: true }).click();
+  await page.getByRole('button', { name: say.breaking.offer, exact: true }).click();
   await expect(page.locator(caption)).toHaveText(
-    'Without the rule, money appears: the total is 203 instead of 200.',
+    say.breaking.lacking('money appears: the total is 203 instead of 200.'),
     {
       timeout: 30_000,
     },
   );
-  const safe = page.getByRole('region', { name: 'With the rule' });
-  const broken = page.getByRole('region', { name: 'Without it' });
+  const safe = page.getByRole('region', { name: say.breaking.withRule });
+  const broken = page.getByRole('region', { name: say.breaking.without });
   await expect(broken.getByRole('figure')).toHaveAccessibleName('Total: 203', { timeout: 15_000 });
   await expect(safe.getByRole('figure')).toHaveAccessibleName('Total: 200');
-  await expect(broken.getByRole('group', { name: 'Expected vs. actual: mismatch' })).toContainText(
-    /200.*≠.*203/,
-  );
-  await expect(safe.getByRole('group', { name: 'Expected vs. actual: match' })).toContainText(/200.*=.*200/);
+  await expect(broken.getByRole('group', { name: say.receipt.wrong })).toContainText(/200.*≠.*203/);
+  await expect(safe.getByRole('group', { name: say.receipt.right })).toContainText(/200.*=.*200/);
   await expect(page.locator('.fork-harm')).toContainText('203');
 
-  await page.getByRole('button', { name: 'Explore the step where the rule applies' }).click();
+  await page.getByRole('button', { name: say.breaking.lookAtStep }).click();
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
   const rules = await page.evaluate(async () => {
     await window.raftide.idle();
@@ -39,11 +38,11 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
 
 test('a card opens the run at its moment, by keyboard too, and both ways back return', async ({ page }) => {
   await open(page, '#/pd-late-save?break=R-TSO-SAVE-GUARDED');
-  const cards = page.getByRole('region', { name: 'Why it broke' }).getByRole('listitem').getByRole('button');
+  const cards = page.getByRole('region', { name: forkEn.title }).getByRole('listitem').getByRole('button');
   const shownMs = () => page.evaluate(async () => Math.round((await window.raftide.moment()).at / 1_000));
   await expect(cards.nth(1)).toContainText(/3.004 s.*where the rule applies/);
   await expect(page.locator('.fork-card [data-mark]')).toHaveText(['6503 ms', '4001 ms']);
-  await expect(page.locator('.lanes')).toContainText('write to etcd: 3.5 s in flight');
+  await expect(page.locator('.lanes')).toContainText(forkEn.history.onItsWay('write to etcd', '3.5 s'));
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 
@@ -52,9 +51,9 @@ test('a card opens the run at its moment, by keyboard too, and both ways back re
   await expect(page).toHaveURL(/#\/run\//);
   await expect.poll(shownMs).toBe(3_505);
   await page.goBack();
-  await page.getByRole('button', { name: 'Explore the step where the rule applies' }).click();
+  await page.getByRole('button', { name: say.breaking.lookAtStep }).click();
   await expect.poll(shownMs).toBe(3_004);
-  await page.getByRole('button', { name: 'Back to why it broke' }).click();
+  await page.getByRole('button', { name: say.breaking.backToWhy }).click();
   await expect(cards).toHaveCount(5);
 });
 
@@ -62,13 +61,15 @@ test('a race grows step by step, is saved as SVG, and is cards on a phone', asyn
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, '#/late-heartbeat?break=R-READ-CTX-UNIQUE');
   const history = page.locator('.lanes');
-  await expect(history).toContainText('heartbeat reply: 4.0 s in flight', { timeout: 30_000 });
-  await expect(page.locator('.fork-notes')).toContainText('Key k is aa-t000k0000.');
+  await expect(history).toContainText(forkEn.history.onItsWay('heartbeat reply', '4.0 s'), {
+    timeout: 30_000,
+  });
+  await expect(page.locator('.fork-notes')).toContainText(forkEn.fullKey('k', 'aa-t000k0000'));
   await expect(page.locator('.fork-harm')).toBeInViewport({ ratio: 1 });
   expect(await badLabels(page)).toEqual([]);
-  await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Scenario as SVG')).toString();
-  for (const words of ['two leaders for the keys of Region 1', 'lease: local reads', 'With the rule'])
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+  const svg = (await save(page, say.sharing.save(say.story.screen, 'SVG'))).toString();
+  for (const words of ['two leaders for the keys of Region 1', 'lease: local reads', say.breaking.withRule])
     expect(svg).toContain(words);
   expect(svg).not.toContain(await page.locator('.fork-steps path').first().getAttribute('d'));
   await page.keyboard.press('Escape');
@@ -77,7 +78,7 @@ test('a race grows step by step, is saved as SVG, and is cards on a phone', asyn
   await expect(history.locator('.lanes-number')).toHaveText(['1']);
   await expect(history).not.toContainText(/term 7|With the rule|heartbeat reply/);
   await page.keyboard.press('ArrowRight');
-  await page.getByRole('button', { name: 'Next step' }).click();
+  await page.getByRole('button', { name: forkEn.further }).click();
   await expect(history.locator('.lanes-number')).toHaveText(['1', '2', '3']);
   await expect(history).toContainText('leader of Region 1, term 7');
 
@@ -98,8 +99,8 @@ test('what the person did is kept in both runs, and the next rule follows', asyn
   });
   await page.keyboard.press('b');
   await expect(page.locator(caption)).toContainText('Disabling this rule broke nothing', { timeout: 30_000 });
-  await page.getByRole('button', { name: 'Next rule' }).click();
-  await expect(page.locator(caption)).toContainText('Without the rule, a newer write is lost', {
+  await page.getByRole('button', { name: say.breaking.next }).click();
+  await expect(page.locator(caption)).toContainText(say.breaking.lacking('a newer write is lost'), {
     timeout: 30_000,
   });
   await page.keyboard.press('Escape');
@@ -188,8 +189,8 @@ test('a value is no markup in the headline, in `sentence()` or in a saved pictur
   expect(await page.evaluate(() => window.raftide.sentence())).toBe(
     `Without the rule, a read is stale: it returns “${value}” instead of “new”.`,
   );
-  await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Scenario as SVG')).toString();
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+  const svg = (await save(page, say.sharing.save(say.story.screen, 'SVG'))).toString();
   expect(svg).toContain(`it returns “${value}”`);
   expect(svg).not.toMatch(/[\ufdd0-\ufdef]/);
 });

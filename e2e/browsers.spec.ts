@@ -12,6 +12,7 @@ import { endVisit, expect, freshTest, open, save, test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';
 import type { Tab } from './other-browsers.ts';
 import { BROWSER_STORIES } from './stories.ts';
+import { say, startingWith, zh } from './strings.ts';
 
 /** Loads the page anew, and collects from then on what it throws. */
 async function visit(tab: Tab, url: string): Promise<void> {
@@ -102,7 +103,7 @@ async function expectFirstVisitToShareItsRun(tab: Tab): Promise<void> {
   await expect.poll(at).toBeGreaterThan(await at());
 
   // The first link needs a script that is not yet fetched, and WebKit allows copying only during the click.
-  await tab.click('Copy link');
+  await tab.click(say.header.copyLink);
   let answer: string | undefined;
   await expect
     .poll(async () => {
@@ -117,7 +118,7 @@ async function expectFirstVisitToShareItsRun(tab: Tab): Promise<void> {
   const { fingerprint } = await seek(tab, '3.6s');
   await expect.poll(() => caption(tab)).toMatch(/store 1/i);
   // The link goes into the address bar as well as to the clipboard.
-  await tab.click('Copy link');
+  await tab.click(say.header.copyLink);
   await expect.poll(() => tab.evaluate(() => location.hash)).toContain('t=3.6s');
   expect(await problem(tab)).toBe('');
 
@@ -132,9 +133,9 @@ const LESSON = '#/design/undo/3';
 
 async function saveLesson(page: Page, file: string): Promise<void> {
   await open(page, LESSON);
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: /^Share/ }).click();
-  writeFileSync(file, await save(page, 'Save as one HTML file'));
+  await page.getByRole('button', { name: say.header.menu }).click();
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+  writeFileSync(file, await save(page, say.sharing.saveOneFile));
   await endVisit(page);
 }
 
@@ -182,8 +183,10 @@ for (const browser of BROWSERS)
       async ({ tab, baseURL }) => {
         await visit(tab, `${baseURL}#/a-store-dies`);
         await seek(tab, '4.76s');
-        await tab.click('Tools');
-        await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
+        await tab.click(say.dock.title);
+        await expect
+          .poll(() => dock(tab))
+          .toEqual({ tool: say.dock.tools.log, isFilled: true, coversStory: false });
         for (const tool of partOf(TOOL_PANEL_IDS, 2)) {
           await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
           const opened = {
@@ -194,10 +197,12 @@ for (const browser of BROWSERS)
           await expect.poll(() => dock(tab)).toEqual(opened);
           expect(await problem(tab), tool).toBe('');
         }
-        await tab.click('Messages');
+        await tab.click(say.dock.tools.messages);
         await expect.poll(() => tab.evaluate(() => location.hash)).toContain('tool=messages');
         await visit(tab, await tab.evaluate(() => location.href));
-        await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
+        await expect
+          .poll(() => dock(tab))
+          .toEqual({ tool: say.dock.tools.messages, isFilled: true, coversStory: false });
         await expect.poll(() => caption(tab)).toContain('Store 3 has crashed');
         expect(await problem(tab)).toBe('');
       },
@@ -214,7 +219,7 @@ for (const browser of BROWSERS)
         const has = (selector: string) =>
           tab.evaluate((wanted) => document.querySelector(wanted) !== null, selector);
         await expect.poll(() => has('.stage-detail svg')).toBe(true);
-        await tab.click('分享');
+        await tab.click(zh.header.share);
         await expect.poll(() => has('[aria-label$=PNG]')).toBe(true);
         expect(await savedPng(tab)).toEqual({ rings: [true], sentence: [true], topEdge: false });
       },
@@ -240,13 +245,11 @@ freshTest('the page does without what an iPhone or a page over plain http lacks 
   });
   await open(page, '');
   await page.keyboard.press('f');
-  await page.getByRole('button', { name: 'Copy link' }).click();
-  await expect(
-    page.getByText('The browser blocked clipboard access. Copy the link from here:'),
-  ).toBeVisible();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await page.getByRole('button', { name: 'Copy the snippet' }).click();
-  await expect(page.getByText('select the text and copy it')).toBeVisible();
+  await page.getByRole('button', { name: say.header.copyLink }).click();
+  await expect(page.getByText(say.errors.clipboard)).toBeVisible();
+  await page.getByRole('button', { name: say.header.share, exact: true }).click();
+  await page.getByRole('button', { name: say.sharing.copySnippet }).click();
+  await expect(page.getByText(say.sharing.clipboard)).toBeVisible();
   await expect(page.getByRole('alertdialog')).toHaveCount(0);
 });
 

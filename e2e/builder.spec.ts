@@ -3,6 +3,7 @@ import process from 'node:process';
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { chooseInMenu, copiedBy, expect, frameOf, momentOf, open, openMenu, test } from './helpers.ts';
+import { say, titleOf } from './strings.ts';
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const sentence = (page: Page) => page.locator('[data-view=builder] [data-caption]');
@@ -28,11 +29,19 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
 }) => {
   await open(page, '#/');
   await page.getByRole('link', { name: /Raftide/ }).click();
-  await page.getByRole('dialog').getByRole('button', { name: 'Cluster builder' }).click();
-  await click(page, '+ zone', '+ zone', 'More replicas', 'More replicas', 'Bank transfers', 'Kafka');
+  await page.getByRole('dialog').getByRole('button', { name: say.header.builder }).click();
+  await click(
+    page,
+    '+ zone',
+    '+ zone',
+    say.builder.more('replicas'),
+    say.builder.more('replicas'),
+    say.builder.loads.bank,
+    say.builder.targets.kafka,
+  );
   await ran(page);
 
-  const slider = await boxOf(page.getByRole('slider', { name: 'Round trip from the clients to AZ 5' }));
+  const slider = await boxOf(page.getByRole('slider', { name: say.builder.distanceOf('AZ 5') }));
   const y = slider.y + slider.height / 2;
   await page.mouse.move(slider.x + 12, y);
   await page.mouse.down();
@@ -50,11 +59,11 @@ test('five zones with one far away, a bank and Kafka are built with the mouse, a
   await page.mouse.down();
   await page.mouse.move(plot.x + plot.width * 0.6, plot.y + 60, { steps: 5 });
   await page.mouse.up();
-  await page.getByRole('menuitem', { name: 'Kill store 2' }).click();
+  await page.getByRole('menuitem', { name: say.offers.kill('store 2') }).click();
   await expect(button(page, /^At 6 s: .*store.2/)).toBeVisible();
   await ran(page);
 
-  const link = await copiedBy(page, button(page, 'Copy link'));
+  const link = await copiedBy(page, button(page, say.header.copyLink));
   const { at, fingerprint } = await momentOf(page);
   expect(at).toBe(10_000_000);
   const frame = await frameOf(page);
@@ -81,13 +90,13 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
 }) => {
   await open(page, '#/a-store-dies?t=9s&look=story');
   await openMenu(page);
-  await button(page, 'Edit').press('Enter');
+  await button(page, say.header.edit).press('Enter');
   await ran(page);
   const story = await momentOf(page);
 
-  await button(page, 'MySQL').press('Enter');
-  await expect(page.getByText('This requires table data').first()).toBeVisible();
-  await page.getByRole('slider', { name: 'Round trip from the clients to AZ 3' }).press('End');
+  await button(page, say.builder.targets.mysql).press('Enter');
+  await expect(page.getByText(say.builder.why['needs-tables']).first()).toBeVisible();
+  await page.getByRole('slider', { name: say.builder.distanceOf('AZ 3') }).press('End');
   await expect(sentence(page)).toContainText('up to 300 ms apart');
   await button(page, /^At 7 s/).press('Shift+ArrowRight');
   await expect(button(page, /^At 8 s/)).toBeFocused();
@@ -102,19 +111,26 @@ test('a story is edited by keyboard, what cannot work says why, and undo gives t
   for (let i = 0; i < 4; i++) await page.keyboard.press('ControlOrMeta+z');
   await ran(page);
   expect(await momentOf(page)).toEqual(story);
-  await click(page, 'Watch it');
+  await click(page, say.builder.watch);
   await expect(page.locator('[data-view=story]')).toBeVisible();
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText('A store dies');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(titleOf('a-store-dies'));
 });
 
 test('on a phone a cluster grows from nothing, with the chart in sight', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, '#/new');
-  await page.getByLabel('Start from…').selectOption('Empty cluster');
+  await page.getByLabel(say.builder.startFrom).selectOption(say.builder.emptyCluster);
   await expect(sentence(page)).toHaveText(
     'One zone holds one Region; there is no load; there is no changefeed.',
   );
-  await click(page, '+ zone', 'More replicas', 'Key-value', '+ changefeed', 'Each pair…');
+  await click(
+    page,
+    '+ zone',
+    say.builder.more('replicas'),
+    say.builder.loads.mixed,
+    '+ changefeed',
+    say.builder.eachPair,
+  );
   await page.getByRole('spinbutton', { name: 'AZ 1 ↔ AZ 2' }).fill('25');
   await page.keyboard.press('Escape');
   await expect(sentence(page)).toContainText('Two zones, up to 25 ms apart');
@@ -125,12 +141,12 @@ test('on a phone a cluster grows from nothing, with the chart in sight', async (
     await page.locator('[data-view=builder]').evaluate((main) => main.scrollWidth - main.clientWidth),
   ).toBe(0);
 
-  await click(page, 'Add a caption');
-  await page.getByRole('textbox', { name: 'Title' }).fill('Two sites');
-  await page.getByRole('textbox', { name: 'Title' }).press('Escape');
+  await click(page, say.builder.addCaption);
+  await page.getByRole('textbox', { name: say.author.name }).fill('Two sites');
+  await page.getByRole('textbox', { name: say.author.name }).press('Escape');
   await expect(page.getByRole('heading', { name: 'Two sites' })).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
-  await click(page, 'More Regions', 'Show the JSON');
+  await click(page, say.builder.more('Regions'), say.builder.showJson);
   await expect(page.getByRole('textbox')).toHaveValue(/"title": "Two sites"[^]*"roundTripUs": 25000/);
 });
 
@@ -138,7 +154,7 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   page,
 }) => {
   await open(page, '#/new');
-  const far = page.getByRole('slider', { name: 'Round trip from the clients to AZ 3' });
+  const far = page.getByRole('slider', { name: say.builder.distanceOf('AZ 3') });
   await far.fill('6');
   await click(page, '+ reader in AZ 3');
   await expect(page.locator('[data-toast]')).toContainText('changed the Region boundaries and the load');
@@ -149,34 +165,39 @@ test('a reader is added, set, moved and removed with the mouse, and brings its b
   const latency = page.locator('[data-figure=latency] b');
   await ran(page);
   await expect(latency).toHaveText(/^\d\d ms$/);
-  await click(page, 'the nearest replica');
-  const slider = page.getByRole('slider', { name: 'reads as of' });
+  await click(page, say.builder.reader.replicas['closest-replicas']);
+  const slider = page.getByRole('slider', { name: say.builder.reader.asOf });
   const { width, height } = await boxOf(slider);
   await slider.click({ position: { x: (width * 4) / 9, y: height / 2 } });
   await ran(page);
   await expect(latency).toHaveText(/^0\.\d ms$/);
   await page.getByRole('switch', { name: /bounded/ }).click();
-  await page.getByRole('combobox', { name: 'runs in' }).selectOption('AZ 2');
+  await page.getByRole('combobox', { name: say.builder.reader.runsIn }).selectOption('AZ 2');
   await expect(readerIn('AZ 2')).toHaveText('reader a reads from the nearest replica, at most 2 s ago');
-  await expect(page.getByRole('dialog', { name: 'reader a' })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: say.builder.reader.name('a') })).toBeVisible();
   await ran(page);
   expect((await axeOn(page).analyze()).violations).toEqual([]);
   expect((await frameOf(page)).outcome.reads?.answered).toBeGreaterThan(100);
 
-  await button(page, 'Key-value').click({ force: true });
-  await expect(page.getByText('Remove the readers first').first()).toBeVisible();
-  await click(page, 'Remove reader a', 'Key-value');
+  await button(page, say.builder.loads.mixed).click({ force: true });
+  await expect(page.getByText(say.builder.why['readers-need-bank']).first()).toBeVisible();
+  await click(page, say.builder.remove(say.builder.reader.name('a')), say.builder.loads.mixed);
   await expect(sentence(page)).toContainText('eight threads use RawKV;');
 });
 
 test('cities are built with the mouse, with their replicas and leaders', async ({ page }) => {
   await open(page, '#/new');
-  await page.getByLabel('Start from…').selectOption('Empty cluster');
+  await page.getByLabel(say.builder.startFrom).selectOption(say.builder.emptyCluster);
   await click(page, '+ zone', '+ zone', '+ city');
-  await page.getByRole('combobox', { name: 'City of AZ 3' }).selectOption('City B');
-  await click(page, 'More replicas in City A', 'More replicas in City B', 'Key-value');
-  await page.getByRole('combobox', { name: 'leaders in' }).selectOption('City B');
-  await page.getByRole('slider', { name: 'Round trip from the clients to City B' }).fill('8');
+  await page.getByRole('combobox', { name: say.builder.cityOf('AZ 3') }).selectOption('City B');
+  await click(
+    page,
+    say.builder.more(say.builder.replicasIn('City A')),
+    say.builder.more(say.builder.replicasIn('City B')),
+    say.builder.loads.mixed,
+  );
+  await page.getByRole('combobox', { name: say.builder.leadersIn }).selectOption('City B');
+  await page.getByRole('slider', { name: say.builder.distanceOf('City B') }).fill('8');
   await expect(sentence(page)).toContainText('Four zones, up to 60 ms apart');
   await ran(page);
   // To the leader in B, and from there to a voter in A.
@@ -187,12 +208,12 @@ test('cities are built with the mouse, with their replicas and leaders', async (
 
 test('a standby’s first city is lost, and writes stop until a person switches @full', async ({ page }) => {
   await open(page, '#/new');
-  await page.getByLabel('Start from…').selectOption('A standby with a redo log');
-  await expect(page.getByRole('listitem', { name: 'City B' })).toContainText('downstream, three stores');
+  await page.getByLabel(say.builder.startFrom).selectOption(say.layouts.presets['standby-redo']);
+  await expect(page.getByRole('listitem', { name: 'City B' })).toContainText(say.builder.secondCluster(3));
   await click(page, 'kill');
-  await page.getByRole('menuitem', { name: 'Power off City A' }).click({ timeout: 60_000 });
+  await page.getByRole('menuitem', { name: say.builder.lose('City A') }).click({ timeout: 60_000 });
   await ran(page);
-  await expect(page.locator('[data-figure=gap] b')).toHaveText('ongoing');
+  await expect(page.locator('[data-figure=gap] b')).toHaveText(say.builder.notOver);
   await click(page, 'repair');
   await page.getByRole('menuitem', { name: /redo/ }).click({ timeout: 60_000 });
   await ran(page);
@@ -203,7 +224,7 @@ test('a standby’s first city is lost, and writes stop until a person switches 
 test('a story of reads opens with its readers and commands, and runs the same', async ({ page }) => {
   await open(page, '#/reads-too-old?t=9s&look=story');
   const story = await momentOf(page);
-  await chooseInMenu(page, 'Edit');
+  await chooseInMenu(page, say.header.edit);
   await ran(page);
   expect(await momentOf(page)).toEqual(story);
   await expect(button(page, 'reader far reads from the nearest replica, 1.5 s ago')).toBeVisible();
@@ -218,10 +239,10 @@ test('an edit says what else it removed, and which command it made impossible', 
     .getByRole('menuitem', { name: /Region 6/ })
     .first()
     .click();
-  await click(page, 'Fewer Regions');
+  await click(page, say.builder.fewer('Regions'));
   await expect(page.locator('[data-toast]')).toContainText(/made “split Region 6 .* impossible/);
   await expect(page.locator('.builder-change [data-refused]')).toBeVisible();
-  await click(page, 'Kafka');
+  await click(page, say.builder.targets.kafka);
   await expect(page.locator('[data-toast]')).toContainText('That also removed the downstream cluster.');
 });
 
@@ -231,19 +252,19 @@ test('a long preview is drawn as it comes, can be stopped, and does not hold up 
   await open(page, '#/new');
   await ran(page);
   const runForAnHour = async () => {
-    while ((await button(page, 'Run longer').getAttribute('aria-disabled')) !== 'true')
-      await click(page, 'Run longer');
+    while ((await button(page, say.builder.runLonger).getAttribute('aria-disabled')) !== 'true')
+      await click(page, say.builder.runLonger);
     await expect(page.locator('.builder-change')).toContainText(/of 3,?600.s · \d+ (s|min) left/);
   };
   await runForAnHour();
   await expect(page.locator('[data-view=builder]')).toHaveAttribute('data-stale', 'false');
   await expect(page.locator('[data-figure=write] b')).toBeVisible();
-  await click(page, 'Stop here');
+  await click(page, say.waiting.stop);
   await ran(page);
   expect((await momentOf(page)).at).toBeLessThan(3_600_000_000);
   await runForAnHour();
-  await click(page, 'Watch it');
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await click(page, say.builder.watch);
+  await expect(page.getByRole('button', { name: say.timeline.pause, exact: true })).toBeVisible();
 });
 
 test('in a low window no zone lies on the next', async ({ page }) => {

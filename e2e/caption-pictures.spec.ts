@@ -3,11 +3,11 @@ import { must } from '../src/base/assert.ts';
 import { PICTURE_IDS, type CaptionPicture, type PictureId } from '../src/model/picture.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
-import { say } from '../src/ui/strings/index.ts';
 import { showPixels } from './cheap-page.ts';
 import { demoOn } from './demo.ts';
 import { copiedBy, expect, freshTest, momentOf, open, openTool, save, seek, test } from './helpers.ts';
 import { expectStop, goButton } from './lessons.ts';
+import { say } from './strings.ts';
 
 const words = say.author;
 const STORY = 'h1-transfer-without-flush';
@@ -16,7 +16,7 @@ const menu = (within: Locator, name: string) => within.getByRole('combobox', { n
 const shownPicture = (page: Page) => page.locator('[data-caption-picture]');
 
 async function openShare(page: Page): Promise<Locator> {
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('button', { name: say.header.share, exact: true }).click();
   return page.getByRole('dialog', { name: say.sharing.title });
 }
 
@@ -24,7 +24,7 @@ test('captions take the pictures that their author looks at, and Share makes a l
   page,
 }) => {
   await open(page, `#/${STORY}?t=3.2s`);
-  const script = await openTool(page, 'Script');
+  const script = await openTool(page, say.dock.tools.script);
   const form = script.getByRole('group', { name: words.add });
   const add = async (caption: string) => {
     await form.getByLabel(words.newCaption).fill(caption);
@@ -41,7 +41,7 @@ test('captions take the pictures that their author looks at, and Share makes a l
   await expect(form.getByRole('status')).toHaveCount(0);
   await add('**Store 2** has flushed.');
 
-  await openTool(page, 'Messages');
+  await openTool(page, say.dock.tools.messages);
   await page.getByRole('button', { name: words.captionThis }).click();
   await expect(page.locator('.flow-picture .lanes-arrow').first()).toBeVisible();
   await menu(form, words.points).selectOption('store:1');

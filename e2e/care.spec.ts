@@ -22,6 +22,7 @@ import {
   upstream,
 } from './helpers.ts';
 import { chooseByKeys, focusByArrows, tabTo } from './keys.ts';
+import { ANY_TEXT, containing, exactly, say, startingWith } from './strings.ts';
 
 /** What the page does is done by keyboard alone, is told to a screen reader, and needs no motion. */
 
@@ -38,10 +39,10 @@ test.describe('by keyboard alone', () => {
     page,
   }) => {
     await open(page, '#/first-light?tool=script');
-    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+    await expect(page.getByRole('button', { name: say.timeline.pause, exact: true })).toBeVisible();
     await page.keyboard.press('Space');
-    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
-    const speed = page.getByRole('combobox', { name: 'Speed' });
+    await expect(page.getByRole('button', { name: say.timeline.play, exact: true })).toBeVisible();
+    const speed = page.getByRole('combobox', { name: say.story.transport.speed });
     const normal = await speed.inputValue();
     await page.keyboard.press('w');
     await expect(speed).not.toHaveValue(normal);
@@ -63,11 +64,11 @@ test.describe('by keyboard alone', () => {
     expect((await momentOf(page)).at).toBeLessThan(at);
 
     await page.keyboard.press('u');
-    await expect(page.getByRole('radio', { name: 'the next caption' })).toBeVisible();
-    await tabTo(page, page.getByRole('radio', { name: 'a leader changes' }));
+    await expect(page.getByRole('radio', { name: say.until.caption })).toBeVisible();
+    await tabTo(page, page.getByRole('radio', { name: say.until.leader }));
     await page.keyboard.press('ArrowDown');
     await page.keyboard.press('Enter');
-    await expect(page.getByText(/^Stopped here: /)).toBeVisible();
+    await expect(page.getByText(startingWith(say.until.met(ANY_TEXT)))).toBeVisible();
 
     await page.keyboard.press('Home');
     await idle(page);
@@ -78,7 +79,7 @@ test.describe('by keyboard alone', () => {
     await typeIntoPalette(page, 'put key=g value=hello');
     await page.keyboard.press('ControlOrMeta+z');
     await idle(page);
-    await expect(page.getByRole('button', { name: 'Redo' })).toBeEnabled();
+    await expect(page.getByRole('button', { name: say.timeline.redo })).toBeEnabled();
     await page.keyboard.press('ControlOrMeta+Shift+z');
     await idle(page);
     await page.keyboard.press('d');
@@ -88,7 +89,7 @@ test.describe('by keyboard alone', () => {
     await seek(page, here.at / 1e6 - 1);
     await typeIntoPalette(page, 'put key=m value=other');
     await page.keyboard.press('v');
-    for (const name of ['Mitigations', 'Go back and try another', 'Put key=m value=other']) {
+    for (const name of [say.dock.tools.tries, say.timeline.tryElse, 'Put key=m value=other']) {
       await tabTo(page, page.getByRole('button', { name }).first());
       await page.keyboard.press('Enter');
       await idle(page);
@@ -141,7 +142,7 @@ test.describe('by keyboard alone', () => {
     await typeIntoPalette(page, 'Isolate AZ 1');
     await forward('a fault', (frame) => frame.faults.length === 1);
     await page.keyboard.press('c');
-    await tabTo(page, page.getByRole('button', { name: 'Heal' }));
+    await tabTo(page, page.getByRole('button', { name: say.checks.heal }));
     await page.keyboard.press('Enter');
     await forward('no fault', (frame) => frame.faults.length === 0);
   });
@@ -151,15 +152,18 @@ test.describe('by keyboard alone', () => {
     // From tab to tab. This story has nothing to recover.
     const tab = (name: string) => page.getByRole('tab', { name: new RegExp(`^${RegExp.escape(name)}`) });
     await page.keyboard.press('4');
-    await expect(tab('Checks')).toBeFocused();
-    for (const name of [...TAB_NAMES.slice(1).filter((each) => each !== 'Recovery'), 'Checks']) {
+    await expect(tab(say.dock.tools.checks)).toBeFocused();
+    for (const name of [
+      ...TAB_NAMES.slice(1).filter((each) => each !== say.dock.tools.recovery),
+      say.dock.tools.checks,
+    ]) {
       await page.keyboard.press('ArrowRight');
       await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
       await expect(tab(name)).toBeFocused();
     }
     await typeIntoPalette(page, 'Select Region 2');
     await page.keyboard.press('l');
-    const everything = page.getByRole('button', { name: 'Whole cluster', exact: true });
+    const everything = page.getByRole('button', { name: say.log.wholeCluster, exact: true });
     await tabTo(page, everything);
     await page.keyboard.press('Enter');
     await expect(everything).toHaveAttribute('aria-pressed', 'true');
@@ -168,10 +172,10 @@ test.describe('by keyboard alone', () => {
     await tabTo(page, page.locator('[data-caption] .term').first());
     await page.keyboard.press('Enter');
     await expect(dialog(page)).toBeVisible();
-    await tabTo(page, dialog(page).getByRole('button', { name: 'All terms' }));
+    await tabTo(page, dialog(page).getByRole('button', { name: say.glossary.all }));
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Glossary' })).toBeVisible();
-    await tabTo(page, page.getByRole('searchbox', { name: 'Find a term' }));
+    await expect(page.getByRole('dialog', { name: say.glossary.title })).toBeVisible();
+    await tabTo(page, page.getByRole('searchbox', { name: say.glossary.search }));
     await page.keyboard.type('RPO');
     await expect(dialog(page)).toContainText('Recovery point objective');
     await closeDialog(page);
@@ -182,17 +186,17 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('i');
     await expect(inspector(page)).toContainText('Region 2');
     for (const [key, name] of [
-      ['e', 'Script'],
-      ['v', 'What if?'],
-      ['l', 'Log'],
-      ['c', 'Checks'],
+      ['e', say.dock.tools.script],
+      ['v', say.dock.whatIf],
+      ['l', say.dock.tools.log],
+      ['c', say.dock.tools.checks],
     ] as const) {
       await page.keyboard.press(key);
       await expect(tab(name)).toHaveAttribute('aria-selected', 'true');
     }
-    await tabTo(page, tab('Checks'));
+    await tabTo(page, tab(say.dock.tools.checks));
     await page.keyboard.press('ArrowLeft');
-    await tabTo(page, page.getByRole('textbox', { name: 'Operation to send' }));
+    await tabTo(page, page.getByRole('textbox', { name: say.console.line }));
     await page.keyboard.type('put key=hand value=made');
     await page.keyboard.press('Enter');
     await idle(page);
@@ -200,20 +204,20 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.press('Tab');
     await page.keyboard.press('d');
     await idle(page);
-    await expect(page.getByRole('log', { name: 'Responses' })).toContainText('ok, version');
+    await expect(page.getByRole('log', { name: say.console.answers })).toContainText('ok, version');
 
     // Dialogs that have a key, and those that have a button.
     for (const [key, title] of [
-      ['?', 'Legend and keyboard shortcuts'],
-      ['h', 'Glossary'],
+      ['?', say.help.title],
+      ['h', say.glossary.title],
     ] as const) {
       await page.keyboard.press(key);
       await expect(page.getByRole('dialog', { name: title })).toBeVisible();
       await closeDialog(page);
     }
-    await tabTo(page, page.getByRole('button', { name: 'Share', exact: true }));
+    await tabTo(page, page.getByRole('button', { name: say.header.share, exact: true }));
     await page.keyboard.press('Enter');
-    await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
+    await expect(page.getByRole('dialog', { name: say.sharing.title })).toBeVisible();
     await closeDialog(page);
 
     const press = async (name: string) => {
@@ -221,7 +225,11 @@ test.describe('by keyboard alone', () => {
       await page.keyboard.press('Enter');
     };
     await press('Menu');
-    for (const theme of ['Light', 'Dark', 'Contrast']) {
+    for (const theme of [
+      say.header.themeNames.light,
+      say.header.themeNames.dark,
+      say.header.themeNames.contrast,
+    ]) {
       await press(theme);
       await expect(page.locator('html')).toHaveAttribute('data-theme', theme.toLowerCase());
     }
@@ -233,17 +241,17 @@ test.describe('by keyboard alone', () => {
 
     // A rule switched off starts the run again without it.
     await typeIntoPalette(page, 'Show Rules');
-    await tabTo(page, page.getByRole('searchbox', { name: 'Find a rule' }));
+    await tabTo(page, page.getByRole('searchbox', { name: say.rules.filter }));
     await page.keyboard.type('R-SORT');
     await tabTo(page, page.getByRole('switch', { name: 'R-SORT', exact: true }));
     await page.keyboard.press('Space');
-    await expect(page.getByRole('button', { name: /1 disabled/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: containing(say.header.rulesOff(1)) })).toBeVisible();
     await idle(page);
     await expect(page.getByRole('switch', { name: 'R-SORT', exact: true })).toBeFocused();
 
     // Another story.
     await page.keyboard.press('g');
-    await expect(page.getByRole('searchbox', { name: 'Find a scenario' })).toBeFocused();
+    await expect(page.getByRole('searchbox', { name: say.stories.search })).toBeFocused();
     await page.keyboard.type('owner');
     await tabTo(page, dialog(page).getByRole('button', { name: /owner/i }).first());
     await page.keyboard.press('Enter');
@@ -323,7 +331,7 @@ test.describe('with reduced motion', () => {
     await seek(page, still.at / 1e6);
     const names = (of: Page) =>
       of
-        .getByRole('region', { name: /^Stores and Regions of/ })
+        .getByRole('region', { name: exactly(say.story.map(ANY_TEXT)) })
         .getByRole('button')
         // Moving arrows are slowed down, so they are those of earlier messages.
         .and(of.locator(':not(.stage-arrow)'))
@@ -347,14 +355,14 @@ test('a first visit shows something happening, says what it is, and offers somet
   page,
 }) => {
   await open(page);
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: say.timeline.pause, exact: true })).toBeVisible();
   await expect(page.locator('[data-caption]')).not.toBeEmpty();
   await expect(thing(page, /^store 1$/)).toBeVisible();
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '1s');
-  await expect(page.getByRole('button', { name: /^Split/ })).toBeEnabled();
-  const script = await openTool(page, 'Script');
-  const offer = script.getByRole('button', { name: /^Try:/ });
+  await expect(page.getByRole('button', { name: startingWith(say.story.verbs.names.split) })).toBeEnabled();
+  const script = await openTool(page, say.dock.tools.script);
+  const offer = script.getByRole('button', { name: startingWith(say.timeline.tryNext) });
   await expect(offer).toBeVisible();
   const commands = () => page.evaluate(async () => (await window.raftide.commands()).length);
   const before = await commands();

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { act, expect, frameOf, open, openAt, openMenu, painted, seek, test, thing } from './helpers.ts';
+import { ANY_NUMBER, ANY_TEXT, containing, say, startingWith } from './strings.ts';
 
 const cell = (page: Page, region: number, store: number) =>
   page.locator(`.stage [data-ref="peer:${region}@${store}"]`);
@@ -10,18 +11,18 @@ const entries = (page: Page, store: number) =>
 test('a countdown leads to its end, and Run until takes a time @full', async ({ page }) => {
   await openAt(page, 'store-lost', '4.5s');
   const countdown = page.locator('.cause-note[data-mark=timer]').filter({ hasText: 'marks it Down' });
-  const card = page.getByRole('dialog', { name: 'Run until' });
+  const card = page.getByRole('dialog', { name: say.until.title });
   await countdown.last().click();
-  await card.getByRole('button', { name: 'Go' }).click();
+  await card.getByRole('button', { name: say.until.go }).click();
   await expect(countdown).toHaveCount(0);
 
   await page.keyboard.press('u');
-  await card.getByRole('radio', { name: 'the time is' }).check();
+  await card.getByRole('radio', { name: say.until.time }).check();
   await card.getByRole('textbox').fill('2h');
   await page.keyboard.press('Enter');
-  await expect(card.getByRole('alert')).toContainText('at most 1h');
+  await expect(card.getByRole('alert')).toContainText(say.until.badTime);
   await card.getByRole('textbox').fill('1 min');
-  await card.getByRole('button', { name: 'Skip, with the load paused' }).click();
+  await card.getByRole('button', { name: say.until.skip }).click();
   await expect.poll(async () => (await frameOf(page)).at, { timeout: 60_000 }).toBe(60_000_000);
 });
 
@@ -30,7 +31,7 @@ test('an election shows its timers, then its count, and the stage is calm again'
   await painted(page);
   await expect(marks(page)).toHaveCount(0);
   await seek(page, '4.5s');
-  await expect(cell(page, 6, 1)).toHaveAccessibleDescription('election in 0.25 s');
+  await expect(cell(page, 6, 1)).toHaveAccessibleDescription(say.causes.timers.election.long('0.25 s'));
   await expect(cell(page, 6, 1).locator('[data-first]')).toBeVisible();
   await expect(cell(page, 6, 2).locator('[data-mark=timer]:not([data-first])')).toBeVisible();
   await expect(page.locator('.stage-target')).toContainText('; store 3 is down');
@@ -44,11 +45,11 @@ test('an election shows its timers, then its count, and the stage is calm again'
 
 test('a refused vote has its reason at the voter, beside the logs and the slow link', async ({ page }) => {
   await open(page, '#/incomplete-log?t=3.2s');
-  await expect(cell(page, 1, 2)).toContainText('No: my log is newer');
-  await expect(cell(page, 1, 3)).toContainText('has 1, needs 2 of 3');
+  await expect(cell(page, 1, 2)).toContainText(say.course.scene.refusals.log);
+  await expect(cell(page, 1, 3)).toContainText(say.causes.count.tally(1, 2, 3));
   await expect(entries(page, 2)).toContainText('Entry 8, a=second: on disk, committed');
   await expect(entries(page, 3).locator('[data-state=missing]')).toHaveCount(1);
-  await expect(page.locator('[data-mark=fault]')).toContainText(['slow link +1.3 s']);
+  await expect(page.locator('[data-mark=fault]')).toContainText([say.causes.faults.slowLink('1.3 s')]);
   await (await openMenu(page)).getByRole('button', { name: '中文' }).click();
   await expect(cell(page, 1, 2)).toContainText('拒绝：我的日志更新');
 });
@@ -58,7 +59,7 @@ test('a visitor’s own stalled disks open a log, and it closes when they are he
   for (const store of [2, 3])
     expect(await act(page, `fault id=d${store} fault=stall-disk process=store-${store}`)).toBe('');
   await seek(page, '2.8s');
-  await expect(marks(page).filter({ hasText: 'disk stalled' })).toHaveCount(2);
+  await expect(marks(page).filter({ hasText: say.causes.faults.diskStalls })).toHaveCount(2);
   await expect(page.locator('.log-entries')).toHaveCount(3);
   await expect(page.locator('.log-entry[data-state=memory]').first()).toBeVisible();
   for (const store of [2, 3]) expect(await act(page, `heal id=d${store}`)).toBe('');
@@ -69,18 +70,18 @@ test('a visitor’s own stalled disks open a log, and it closes when they are he
 
 test('the mouse opens and closes the log of any Region', async ({ page }) => {
   await open(page, '#/first-light?t=3s');
-  await thing(page, /^Region 2, keys/).click();
-  await page.getByRole('button', { name: 'Open log' }).click();
+  await thing(page, startingWith(say.story.stage.regionName(2, ANY_TEXT, ANY_TEXT))).click();
+  await page.getByRole('button', { name: say.causes.log.open }).click();
   await expect(page.getByRole('list', { name: /^The log of Region 2/ })).toHaveCount(3);
   await expect(page.locator('[data-mark=told]').first()).toBeVisible();
-  await page.getByRole('button', { name: 'Close log' }).click();
+  await page.getByRole('button', { name: say.causes.log.close }).click();
   await expect(marks(page)).toHaveCount(0);
 });
 
 test('a log opens among bins, and an idle one says where it ends @full', async ({ page }) => {
   await open(page, '#/huge?t=1s');
-  await thing(page, /^Region 500, keys/).click();
-  await page.getByRole('button', { name: 'Open log' }).click();
+  await thing(page, startingWith(say.story.stage.regionName(500, ANY_TEXT, ANY_TEXT))).click();
+  await page.getByRole('button', { name: say.causes.log.open }).click();
   await expect(page.locator('[data-mark=log]').filter({ hasText: /ends at entry \d/ })).toHaveCount(3);
   expect(await act(page, 'transferLeader region=500 store=27')).toBe('');
   await seek(page, '1.3s');
@@ -120,7 +121,7 @@ test('a wrong read in a visitor’s own run has a receipt, and none before it ha
   await page.keyboard.press('b');
   await page.locator('.fork-harm').click();
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
-  const receipt = page.getByRole('group', { name: 'Expected vs. actual: mismatch' });
+  const receipt = page.getByRole('group', { name: say.receipt.wrong });
   await expect(receipt).toContainText(/acknowledged a=new.*≠.*a=old/);
   await seek(page, '3s');
   await expect(receipt).toHaveCount(0);
@@ -131,7 +132,7 @@ test('on a phone the note of a drained capture stands in its lane, with its word
   await openAt(page, 'first-light', '2s', 'script');
   expect(await act(page, 'drainCapture process=capture-b')).toBe('');
   await seek(page, '5s');
-  const words = marks(page).getByText('drained until it restarts', { exact: true });
+  const words = marks(page).getByText(say.causes.drained, { exact: true });
   await expect(words).toBeVisible();
   const [note, lane] = [await words.boundingBox(), await page.locator('.stage-lane').nth(1).boundingBox()];
   if (note === null || lane === null) throw new Error('the note or the lane is not drawn');
@@ -141,7 +142,7 @@ test('on a phone the note of a drained capture stands in its lane, with its word
 
 test('a replica that has applied a merge before its leader has the new Region', async ({ page }) => {
   await open(page, '#/merged-away?t=2.6s');
-  await expect(cell(page, 2, 3)).toContainText('new Region 2');
+  await expect(cell(page, 2, 3)).toContainText(say.causes.ahead(2));
 });
 
 test('a story’s failed merge is no longer told once the second attempt has succeeded', async ({ page }) => {
@@ -154,7 +155,7 @@ test('a slow score is shown after a long stall, and not after a short one', asyn
   await open(page, '#/slow-disk-evicted?t=3.3s');
   await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(1);
   await open(page, '#/one-write?t=3.3s');
-  await expect(marks(page).filter({ hasText: 'disk stalled' })).toHaveCount(2);
+  await expect(marks(page).filter({ hasText: say.causes.faults.diskStalls })).toHaveCount(2);
   await expect(marks(page).filter({ hasText: 'slow score' })).toHaveCount(0);
 });
 
@@ -171,11 +172,13 @@ test('messages wait behind a cut, and after a long one the links are seen to rec
   await openAt(page, 'a-store-dies', '0.1s');
   expect(await act(page, 'fault id=cut fault=partition-az az=az-2')).toBe('');
   await seek(page, '0.4s');
-  await expect(page.locator('.stage').getByText(/\d+ messages queued/)).toBeVisible();
+  await expect(
+    page.locator('.stage').getByText(containing(say.causes.faults.waiting(ANY_NUMBER))),
+  ).toBeVisible();
   await seek(page, '3.45s');
   expect(await act(page, 'heal id=cut')).toBe('');
   await seek(page, '3.451s');
-  const notes = page.locator('.stage').getByText('reconnecting', { exact: true });
+  const notes = page.locator('.stage').getByText(say.causes.reconnecting, { exact: true });
   await expect(notes.first()).toBeVisible();
   await seek(page, '3.8s');
   await expect(notes).toHaveCount(0);
@@ -185,8 +188,8 @@ test('a store that hears its leader again shows no unanswered pre-vote', async (
   await open(page, '#/first-light?t=3s');
   expect(await act(page, 'fault id=c fault=partition-az az=az-3')).toBe('');
   await seek(page, '5s');
-  await expect(cell(page, 1, 3)).toContainText('pre-vote');
+  await expect(cell(page, 1, 3)).toContainText(say.causes.count.rounds['pre-vote']);
   expect(await act(page, 'heal id=c')).toBe('');
   await seek(page, '5.4s');
-  await expect(cell(page, 1, 3)).not.toContainText('pre-vote');
+  await expect(cell(page, 1, 3)).not.toContainText(say.causes.count.rounds['pre-vote']);
 });

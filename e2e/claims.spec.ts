@@ -2,18 +2,18 @@ import { PUBLISHED_DESIGN_IDS } from '../src/scenario/library/designs.ts';
 import { claimsHref } from '../src/scenario/library/paths.ts';
 import { CLAIM_LINKS, claimLinksOf } from '../src/scenario/claims/links.ts';
 import { claimRowOf } from '../src/scenario/claims/verdicts.ts';
-import { claimsEn } from '../src/ui/strings/en/claims.ts';
 import { expect, freshTest } from './helpers.ts';
 import { expectStop } from './lessons.ts';
+import { claimsEn, say } from './strings.ts';
 
 freshTest(
   'a design ends with its claims, and Back returns to them from a claim’s moment',
   async ({ page }) => {
     await page.goto('./#/design/undo/5?stop=3');
-    await page.getByRole('button', { name: 'Which claims hold?' }).click();
+    await page.getByRole('button', { name: say.paths.toClaims }).click();
     const row = page.locator('[data-claim=rollBack]');
-    await expect(row.locator('[data-verdict]')).toHaveText('Yes');
-    await expect(page.locator('[data-claim=rto] [data-verdict]')).toHaveText('The model cannot tell');
+    await expect(row.locator('[data-verdict]')).toHaveText(claimsEn.verdicts.holds);
+    await expect(page.locator('[data-claim=rto] [data-verdict]')).toHaveText(claimsEn.verdicts.unknown);
     await row.getByRole('link').click();
     await expectStop(page, 6);
     await page.goBack();

@@ -1,27 +1,28 @@
 import { axeOn } from './axe.ts';
 import { expect, expectWorkersAtRest, linkOf, open, openAt, openTool, test } from './helpers.ts';
+import { ANY_NUMBER, exactly, say } from './strings.ts';
 
 test('a run is compared with itself without a rule: verdicts and figures, by keys alone @full', async ({
   page,
 }) => {
   await openAt(page, 'rawkv-case-3-3-transfer', '0.5s');
   await page.keyboard.press('v');
-  const variant = page.getByRole('tabpanel', { name: 'What if?' });
-  await variant.getByLabel('What changes in the variant').selectOption('set');
-  await variant.getByRole('combobox', { name: 'Setting' }).focus();
+  const variant = page.getByRole('tabpanel', { name: say.dock.whatIf });
+  await variant.getByLabel(say.compare.what).selectOption('set');
+  await variant.getByRole('combobox', { name: say.compare.value.set }).focus();
   await page.keyboard.type('config.net.crossAzUs=9000');
   await page.keyboard.press('Enter');
   await expect(variant.getByRole('listitem')).toContainText('config.net.crossAzUs=9000');
-  await variant.getByLabel('Up to').fill('1s');
-  await variant.getByRole('button', { name: 'Run', exact: true }).press('Enter');
+  await variant.getByLabel(say.compare.until).fill('1s');
+  await variant.getByRole('button', { name: say.tradeOff.card.run, exact: true }).press('Enter');
   const figures = variant.getByRole('table');
   await expect(figures).toBeVisible({ timeout: 60_000 });
   await expect(variant.locator('[data-effects]')).toContainText(
     /^The variant is worse in 3 of 3 pairs of runs: the median write takes/,
   );
   await expect(variant.locator('[data-result]')).toHaveText([
-    /^OK · \d+ checks passed$/,
-    /^OK · \d+ checks passed$/,
+    exactly(say.outcome.ok(ANY_NUMBER)),
+    exactly(say.outcome.ok(ANY_NUMBER)),
   ]);
   expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
 
@@ -29,7 +30,7 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
   expect(link).toContain('vs=--set%20config.net.crossAzUs%3D9000');
   await page.goto('about:blank');
   await open(page, link);
-  await expect(page.getByRole('tabpanel', { name: 'What if?' }).getByRole('listitem')).toContainText(
+  await expect(page.getByRole('tabpanel', { name: say.dock.whatIf }).getByRole('listitem')).toContainText(
     'config.net.crossAzUs=9000',
   );
   await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible({
@@ -39,18 +40,18 @@ test('a run is compared with itself without a rule: verdicts and figures, by key
 
 test('what cannot be is said at once, and Cancel ends the work', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
-  const variant = await openTool(page, 'Another setting or rule');
-  await expect(variant.getByRole('button', { name: 'Run', exact: true })).toBeDisabled();
-  await variant.getByLabel('What changes in the variant').selectOption('set');
-  await variant.getByRole('combobox', { name: 'Setting' }).fill('config.nonsense=1');
-  await variant.getByRole('button', { name: 'Add' }).click();
+  const variant = await openTool(page, say.dock.tools.variant);
+  await expect(variant.getByRole('button', { name: say.tradeOff.card.run, exact: true })).toBeDisabled();
+  await variant.getByLabel(say.compare.what).selectOption('set');
+  await variant.getByRole('combobox', { name: say.compare.value.set }).fill('config.nonsense=1');
+  await variant.getByRole('button', { name: say.compare.add }).click();
   await expect(variant.getByRole('alert')).toContainText('config.nonsense');
-  await variant.getByLabel('What changes in the variant').selectOption('off');
-  await variant.getByRole('button', { name: 'Add' }).click();
-  await variant.getByRole('button', { name: 'Run', exact: true }).click();
-  await expect(variant.getByRole('button', { name: 'Cancel' })).toBeVisible();
+  await variant.getByLabel(say.compare.what).selectOption('off');
+  await variant.getByRole('button', { name: say.compare.add }).click();
+  await variant.getByRole('button', { name: say.tradeOff.card.run, exact: true }).click();
+  await expect(variant.getByRole('button', { name: say.timeline.edit.cancel })).toBeVisible();
   await expect.poll(() => page.workers().length).toBe(3);
-  await variant.getByRole('button', { name: 'Cancel' }).click();
+  await variant.getByRole('button', { name: say.timeline.edit.cancel }).click();
   await expectWorkersAtRest(page);
 });
 
@@ -59,9 +60,9 @@ test('one click runs the example, which outlasts a closed dock, fits it, and fol
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openAt(page, 'a-store-dies', '1.5s');
-  const tool = await openTool(page, 'Another setting or rule');
-  await tool.getByRole('button', { name: 'What if every disk were 20 ms slower?' }).click();
-  await page.getByRole('button', { name: 'Tools', exact: true }).click();
+  const tool = await openTool(page, say.dock.tools.variant);
+  await tool.getByRole('button', { name: say.compare.example.slowDisks(20) }).click();
+  await page.getByRole('button', { name: say.dock.title, exact: true }).click();
   await expect(tool).toHaveCount(0);
   await page.keyboard.press('v');
   await expect(tool.locator('[data-effects]')).toContainText(/worse.*the median write takes/, {
@@ -72,14 +73,14 @@ test('one click runs the example, which outlasts a closed dock, fits it, and fol
   for (const cell of await medians.allInnerTexts())
     await expect(tool.locator('[data-effects]')).toContainText(cell.split(/\s/)[0] ?? '');
   const heads = tool.getByRole('columnheader');
-  await expect(heads).toHaveText(['0–6 s', 'this run', 'variant']);
+  await expect(heads).toHaveText(['0–6 s', say.compare.sides.a, say.compare.sides.b]);
   expect(await tool.locator('[data-view]').evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
   await page.evaluate(() => window.raftide.selectRange({ from: 1, to: 1.5 }));
   await expect(heads.first()).toHaveText('1–1.5 s');
   await expect(medians).toHaveText([/^3\.\d ms/, /^[23]\d ms/]);
 
-  await tool.getByLabel('What changes in the variant').selectOption('seed');
-  const seed = tool.getByRole('textbox', { name: 'Seed' });
+  await tool.getByLabel(say.compare.what).selectOption('seed');
+  const seed = tool.getByRole('textbox', { name: say.compare.value.seed });
   await seed.fill('many');
   await seed.press('Enter');
   await expect(tool.getByRole('alert')).toContainText('seed');
@@ -93,22 +94,24 @@ test('the example of a story about a rule goes without it, by keys alone, and ca
   page,
 }) => {
   await openAt(page, 'h1-transfer-without-flush', '1s');
-  const tool = await openTool(page, 'Another setting or rule');
-  const example = tool.getByRole('button', { name: 'What breaks without R-FLUSH-LEADER?' });
+  const tool = await openTool(page, say.dock.tools.variant);
+  const example = tool.getByRole('button', { name: say.compare.example.off('R-FLUSH-LEADER') });
   await example.press('Enter');
   await expect(tool.locator('[data-effects]')).toContainText('causality is violated');
-  await expect(tool.getByRole('button', { name: 'Run', exact: true })).toBeFocused();
-  await tool.getByRole('button', { name: 'Remove without R-FLUSH-LEADER' }).click();
+  await expect(tool.getByRole('button', { name: say.tradeOff.card.run, exact: true })).toBeFocused();
+  await tool
+    .getByRole('button', { name: say.compare.remove(say.compare.changes.off('R-FLUSH-LEADER')) })
+    .click();
   await example.click();
   await expect(tool.locator('[data-effects]')).toContainText('causality is violated');
 });
 
 test('a variant opens as a run of its own, and Back returns to the original', async ({ page }) => {
   await openAt(page, 'a-store-dies', '1.5s');
-  const tool = await openTool(page, 'Another setting or rule');
+  const tool = await openTool(page, say.dock.tools.variant);
   await tool.locator('[data-example]').click();
   const original = page.url().split('?')[0];
-  await tool.getByRole('button', { name: 'Open the variant' }).click({ timeout: 60_000 });
+  await tool.getByRole('button', { name: say.compare.openVariant }).click({ timeout: 60_000 });
   await expect(page).toHaveURL(/#\/run\//);
   await page.goBack();
   await expect.poll(() => page.url().split('?')[0]).toBe(original);

@@ -1,12 +1,13 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, openAt, openTool, test } from './helpers.ts';
+import { say, startingWith } from './strings.ts';
 
 /** Opens the console: what is typed there is sent, and its answer awaited. */
 async function openConsole(page: Page) {
-  await openTool(page, 'Console');
-  const line = page.getByRole('textbox', { name: 'Operation to send' });
-  const answers = page.getByRole('log', { name: 'Responses' });
+  await openTool(page, say.dock.tools.console);
+  const line = page.getByRole('textbox', { name: say.console.line });
+  const answers = page.getByRole('log', { name: say.console.answers });
   const type = async (words: string) => {
     await line.fill(words);
     await line.press('Enter');
@@ -59,7 +60,7 @@ test('what the cluster never takes is refused with the real error’s name', asy
 test('the example runs once for a double click, and leaves a paused run paused', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
   const { answers } = await openConsole(page);
-  await answers.getByRole('button', { name: /^Write a key/ }).dblclick();
+  await answers.getByRole('button', { name: startingWith(say.console.examples.raw) }).dblclick();
   await expect(answers.getByRole('button')).toHaveText([/ok, version/, /"v1", version/, /NotLeader/]);
   await expect(answers.getByRole('button').first()).toBeInViewport({ ratio: 1 });
   await expect(page.locator('[data-caption]')).toContainText('Result: NotLeader');
@@ -69,7 +70,7 @@ test('the example runs once for a double click, and leaves a paused run paused',
 test('in a bank the example is a transfer, and such lines can be typed', async ({ page }) => {
   await openAt(page, 'txn-bank', '1s');
   const { answers, line, type } = await openConsole(page);
-  await answers.getByRole('button', { name: /^Transfer money/ }).press('Enter');
+  await answers.getByRole('button', { name: startingWith(say.console.examples.bank) }).press('Enter');
   await expect(answers.getByRole('button')).toHaveText([/begun at/, /ok, 2 rows/, /committed at/]);
   await expect(answers).toBeFocused();
   await type('txnBegin txn=other');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { act, expect, openAt, openTool, painted, pause, seek, test } from './helpers.ts';
+import { ANY_NUMBER, say, startingWith } from './strings.ts';
 
 /** Tests that a control keeps its place and meaning while the pointer is on it. */
 
@@ -19,7 +20,7 @@ for (const [width, height] of [
       await pause(page);
       await seek(page, 2 + i);
     }
-    const undo = page.getByRole('button', { name: 'Undo', exact: true });
+    const undo = page.getByRole('button', { name: say.timeline.undo, exact: true });
     const place = await undo.boundingBox();
     await undo.click({ clickCount: 4 });
     await painted(page);
@@ -42,12 +43,14 @@ test('a double click does one thing: on a verb, a menu, a dialog and a bin', asy
   await expect(page.getByRole('menu')).toBeVisible();
   await page.mouse.click(5, 5);
   await expect(page.getByRole('menu')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Share', exact: true }).dblclick({ delay: 100 });
+  await page.getByRole('button', { name: say.header.share, exact: true }).dblclick({ delay: 100 });
   await painted(page);
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
 
-  const bins = (await openTool(page, 'Script')).getByRole('button', { name: /^Remove caption/ });
+  const bins = (await openTool(page, say.dock.tools.script)).getByRole('button', {
+    name: startingWith(say.author.remove(ANY_NUMBER)),
+  });
   await expect(bins.nth(2)).toBeAttached();
   const count = await bins.count();
   await bins.first().dblclick({ delay: 100 });
@@ -71,7 +74,7 @@ test('Enter in the palette opens no story that was not chosen', async ({ page })
 
 test('the Console keeps a line that the engine refuses', async ({ page }) => {
   await openAt(page, 'txn-bank', '1s');
-  const tool = await openTool(page, 'Console');
+  const tool = await openTool(page, say.dock.tools.console);
   await tool.getByRole('textbox').fill('txnCommit txn=nobody');
   await tool.getByRole('textbox').press('Enter');
   await expect(tool.getByRole('alert')).toContainText('nobody');
@@ -109,17 +112,17 @@ test('Space pauses after a click, and presses a button that Tab has reached', as
   const kills = async () => (await actionsOf(page)).filter((action) => action.startsWith('kill'));
   const playButton = page.locator('.story-play');
   await verb('kill').click();
-  await expect(playButton).toHaveAccessibleName('Pause');
+  await expect(playButton).toHaveAccessibleName(say.timeline.pause);
   const afterClick = await kills();
   await page.keyboard.press('Space');
-  await expect(playButton).toHaveAccessibleName('Play');
+  await expect(playButton).toHaveAccessibleName(say.timeline.play);
   // The palette returns the focus to the clicked button.
   await page.keyboard.press('Control+k');
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(verb('kill')).toBeFocused();
   await page.keyboard.press('Space');
-  await expect(playButton).toHaveAccessibleName('Pause');
+  await expect(playButton).toHaveAccessibleName(say.timeline.pause);
   expect(await kills()).toEqual(afterClick);
 
   await page.keyboard.press('Shift+Tab');

@@ -3,6 +3,7 @@ import { axeOn } from './axe.ts';
 import { demoOn } from './demo.ts';
 import { expect, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectStop, goButton, question } from './lessons.ts';
+import { say } from './strings.ts';
 
 const press = (page: Page, name: string) =>
   page.getByRole('main').getByRole('button', { name, exact: true }).click();
@@ -46,7 +47,7 @@ for (const [step, expected] of [
 ] as const)
   test(`${step} hides “${expected.source}” until the guess @full`, async ({ page }) => {
     await open(page, `#/design/${step}?question`);
-    const option = page.getByRole('group', { name: 'Your guess' }).getByRole('button').first();
+    const option = page.getByRole('group', { name: say.course.guess }).getByRole('button').first();
     const words = page.locator('.lesson-picture').getByText(expected);
     await expect(words.first()).toBeAttached();
     await expect(words.filter({ visible: true })).toHaveCount(0);
@@ -75,11 +76,11 @@ test('Basics draws an election in its first scene, and nothing before it is taug
   const picture = page.locator('.lesson-picture');
   for (const [step, stop, pointed, absent] of [
     [2, 3, [/returns a=3 instead of a=4/], /term/],
-    [3, 1, ['I am alive'], /term|timer|Region/],
+    [3, 1, [say.course.scene.says.heartbeat], /term|timer|Region/],
     [3, 2, ['0.68 s', '0.37 s'], /term/],
     [3, 4, [/2 of 3 votes/], /Region/],
     [3, 5, [/follower term 7.*a=2 caught up/], /missing/],
-    [4, 2, ['No: my log is newer', 'No: my log is newer'], /Yes/],
+    [4, 2, [say.course.scene.refusals.log, say.course.scene.refusals.log], /Yes/],
     [4, 3, [/returns a=first instead of a=second/], /a=second\s+on disk/],
     [5, 3, [/store 1/], /\d\/s|PD/],
   ] as const) {
@@ -96,12 +97,12 @@ test('Explain, a path’s ending and the list all lead to the next lesson', asyn
     localStorage.setItem('raftide.course', `${localStorage.getItem('raftide.course')} write leader`),
   );
   await goButton(page).click();
-  await page.getByRole('link', { name: 'Next lesson: Basics' }).click();
+  await page.getByRole('link', { name: say.course.next('Basics') }).click();
   await expect(page.locator('[data-path=basics]')).toHaveAttribute('data-path-step', '5');
   await open(page, '#/design/undo/5?stop=3');
   await expectStop(page, 3);
-  await page.getByText('Which claims hold?').click();
-  await page.getByText('Next lesson: Partial checkpoints').click();
+  await page.getByText(say.paths.toClaims).click();
+  await page.getByText(say.course.next(say.stories.designs['partial-checkpoints'].name)).click();
   await expect(page.locator('[data-path=partial-checkpoints]')).toBeVisible();
   await page.goto('./#/course');
   await expect(page.getByRole('dialog').locator('[data-path-open]')).toHaveText([

@@ -1,4 +1,5 @@
 import { expect, openAt, seek, freshTest as test, thing } from './helpers.ts';
+import { say } from './strings.ts';
 
 test('SQLite is fetched when a database is inspected, and its answers follow the run', async ({ page }) => {
   const fetched: string[] = [];
@@ -7,7 +8,7 @@ test('SQLite is fetched when a database is inspected, and its answers follow the
   await openAt(page, 'sql-sink', '4s');
   expect(sqlite()).toEqual([]);
   await thing(page, /^mysql-1: /).click();
-  await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
+  await page.getByRole('toolbar').getByRole('button', { name: say.menu.inspect }).click();
   const box = page.locator('[data-view=database]');
   await expect(box.getByRole('cell', { name: '4000' })).toBeVisible();
   expect(sqlite().length).toBeGreaterThan(0);
@@ -17,7 +18,7 @@ test('SQLite is fetched when a database is inspected, and its answers follow the
   await seek(page, '9s');
   await expect(box.getByRole('cell', { name: /^40\d\d$|^39\d\d$/ })).toBeVisible();
 
-  const query = box.getByRole('textbox', { name: 'SQL query' });
+  const query = box.getByRole('textbox', { name: say.database.query });
   // Two columns of one name must leave no cell behind in the next answer.
   await query.fill('SELECT 7 AS a, 8 AS a');
   await query.press('Enter');

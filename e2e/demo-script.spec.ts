@@ -8,6 +8,7 @@ import { decodeLink } from '../src/scenario/link/codec.ts';
 import { partOf } from '../tests/matrix.ts';
 import { demoOn } from './demo.ts';
 import { chooseInTimers, expect, momentOf, open, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** Share's Playwright script must repeat what a visitor did. `scripts/pack.test.mjs` runs one from the installed package. */
 
@@ -48,11 +49,11 @@ async function move(demo: Demo, rng: Rng): Promise<unknown> {
 
 async function sharedScript(page: Page): Promise<string> {
   await page.keyboard.press('ControlOrMeta+k');
-  await page.getByRole('combobox', { name: 'Commands' }).fill('video');
+  await page.getByRole('combobox', { name: say.palette.title }).fill('video');
   await page.keyboard.press('Enter');
-  const source = page.getByRole('textbox', { name: 'Playwright demo' });
+  const source = page.getByRole('textbox', { name: say.sharing.demo });
   await expect(source).toHaveValue(/runDemo/);
-  await expect(page.getByRole('button', { name: 'Save as demo.mjs' })).toBeInViewport();
+  await expect(page.getByRole('button', { name: say.sharing.saveScript('demo.mjs') })).toBeInViewport();
   const script = await source.inputValue();
   await page.keyboard.press('Escape');
   return script;
@@ -137,13 +138,13 @@ test('a switched rule, production timers and a caption come with the script', as
   await demo.split({ region: 2 });
   await demo.seek('1.25s');
   await demo.show({ view: 'rules' });
-  await page.getByRole('searchbox', { name: 'Find a rule' }).fill('R-SORT');
+  await page.getByRole('searchbox', { name: say.rules.filter }).fill('R-SORT');
   await page.getByRole('switch', { name: 'R-SORT', exact: true }).click();
-  await chooseInTimers(page, 'Production');
+  await chooseInTimers(page, say.timers.names.real);
   await expect.poll(async () => (await momentOf(page)).at).toBe(12_500_000);
   await demo.show({ view: 'script' });
-  await page.getByRole('textbox', { name: 'New caption' }).fill('It\'s **`${this}`** "one"');
-  await page.getByRole('button', { name: 'Add caption' }).click();
+  await page.getByRole('textbox', { name: say.author.newCaption }).fill('It\'s **`${this}`** "one"');
+  await page.getByRole('button', { name: say.author.addButton }).click();
 
   const script = await expectReplay(page);
   expect(script).toContain("withTimers('a-store-dies', 'production')");

@@ -1,10 +1,11 @@
 import { openDemo } from '../src/playwright/index.ts';
 import { expect, freshTest, open, openAt, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 // `tests/narration/designs.test.ts` checks each design's result.
 test('two clicks open a design, which ends beside its baseline', async ({ page }) => {
   await open(page, '#/a-store-dies?t=1s');
-  await page.getByRole('button', { name: 'Lessons and scenarios', exact: true }).click();
+  await page.getByRole('button', { name: say.stories.title, exact: true }).click();
   await page.locator('li[data-design=rawkv-cdc] .design-opener').click();
   await expect(page).not.toHaveURL(/a-store-dies/);
   await page.evaluate(async () => {
@@ -69,7 +70,7 @@ test('on a phone, an ending stands under its chart, and both boards of views are
     page.locator(selector).evaluate((box) => box.getBoundingClientRect().bottom);
   await expect.poll(async () => (await bottomOf('.stage')) - (await bottomOf('.story-body'))).toBeLessThan(2);
   await openAt(page, 'ckpt-global-vs-partial', '60s');
-  await expect(page.locator('.story-ending')).toContainText('partial checkpoints');
+  await expect(page.locator('.story-ending')).toContainText(say.designs.sides.view.inSentence);
   await expect
     .poll(() => page.locator('.streams-clusters').evaluate((box) => box.scrollHeight - box.clientHeight))
     .toBeLessThan(2);
@@ -84,7 +85,7 @@ test('the board counts down to the move of a dead node’s views, and a click mo
   await openAt(page, 'ckpt-global-vs-partial', '2.5s');
   await page.locator('[data-verb=kill-node]').click();
   await expect(page.getByText(/leaves node 2 in \d+\ss/)).toHaveCount(4);
-  await page.getByRole('button', { name: 'Move its views now' }).click();
+  await page.getByRole('button', { name: say.streams.moveNow }).click();
   await expect(page.getByText(/leaves node/)).toHaveCount(0);
   await expect(page.locator('.streams-name small', { hasText: /node 1|→ 1/ })).toHaveCount(8);
 });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { partOf } from '../tests/matrix.ts';
 import { expect, frameOf, inspector, open, openTool, painted, test, TOOL_NAMES } from './helpers.ts';
+import { containing, say } from './strings.ts';
 
 for (const [width, height] of partOf([
   [1440, 900],
@@ -30,7 +31,7 @@ test('every control of the header has a word, at any width', async ({ page }) =>
     await painted(page);
     const words = await page.getByRole('banner').getByRole('button').allInnerTexts();
     expect(words.filter((each) => !/\w{3}/.test(each))).toEqual([]);
-    expect(words.slice(-2)).toEqual(['Menu', 'Copy link']);
+    expect(words.slice(-2)).toEqual([say.header.menu, say.header.copyLink]);
     expect((await page.locator('h1 span').boundingBox())?.width).toBeGreaterThanOrEqual(140);
   }
 });
@@ -38,7 +39,7 @@ test('every control of the header has a word, at any width', async ({ page }) =>
 test('the mouse alone leads from a stuck checkpoint to the crash behind it', async ({ page }) => {
   await open(page, '#/a-store-dies?t=4.6s');
   await page.getByRole('button', { name: /^Downstream: / }).click();
-  await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
+  await page.getByRole('toolbar').getByRole('button', { name: say.menu.inspect }).click();
   const cause = inspector(page).locator('[data-blame]');
   await expect(cause).toContainText('waiting for an election: store 3 is down.');
   await cause.getByRole('button', { name: 'the scripted action at 3.750 s: kill store 3' }).click();
@@ -48,13 +49,13 @@ test('the mouse alone leads from a stuck checkpoint to the crash behind it', asy
 test('the mouse alone follows an election message by message', async ({ page }) => {
   await open(page, '#/a-store-dies?t=4.6s');
   await page.locator('.stage [data-ref="region:6"]').click();
-  const messages = await openTool(page, 'Messages');
-  await messages.getByRole('button', { name: 'All messages' }).click();
+  const messages = await openTool(page, say.dock.tools.messages);
+  await messages.getByRole('button', { name: say.spacetime.all }).click();
   await expect(messages.getByRole('button', { name: 'Region 6' })).toHaveAttribute('aria-pressed', 'true');
   const seen: string[] = [];
   while (seen.at(-1) !== 'leader' && seen.length < 30) {
     const { at } = await frameOf(page);
-    await messages.getByRole('button', { name: 'Next message' }).click();
+    await messages.getByRole('button', { name: say.spacetime.later }).click();
     await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(at);
     seen.push(
       (await frameOf(page)).peers.find(({ region, store }) => region === 6 && store === 1)?.role ?? '',
@@ -70,16 +71,16 @@ test('the inspector has the whole dock, and stands beside another tool only with
   await open(page, '#/a-store-dies?t=3s&tool=inspector&sel=store:2');
   const width = async () => (await page.getByRole('tabpanel').boundingBox())?.width;
   const whole = page.viewportSize()?.width ?? 0;
-  await expect(page.getByRole('tabpanel', { name: 'Inspector' })).toContainText('Store 2');
+  await expect(page.getByRole('tabpanel', { name: say.dock.tools.inspector })).toContainText('Store 2');
   expect(await width()).toBe(whole);
-  await openTool(page, 'Log');
+  await openTool(page, say.dock.tools.log);
   await expect(inspector(page)).toContainText('Store 2');
   expect(await width()).toBeLessThan(0.7 * whole);
-  await page.getByRole('button', { name: 'Clear selection' }).click();
+  await page.getByRole('button', { name: say.inspector.close }).click();
   await expect(inspector(page)).toHaveCount(0);
   expect(await width()).toBe(whole);
-  const timers = await openTool(page, 'Timeouts');
-  await expect(timers.getByRole('row', { name: /Election timeout/ })).toBeInViewport();
+  const timers = await openTool(page, say.dock.tools.timers);
+  await expect(timers.getByRole('row', { name: containing(say.timers.rows.election) })).toBeInViewport();
 });
 
 /** Selects a thing, and gives the share of its facts that are seen whole without scrolling. */
@@ -111,7 +112,7 @@ test('the log and the inspector name a peer by its store', async ({ page }) => {
   await open(page, '#/a-store-dies?t=5s&tool=log&sel=region:6');
   await expect(page.getByRole('log')).toContainText('store 2 follows store 1 in term 7');
   await expect(inspector(page)).toContainText('for store 1 in term 7');
-  await page.getByRole('searchbox', { name: 'Filter by text' }).fill('votes for');
+  await page.getByRole('searchbox', { name: say.log.filter }).fill('votes for');
   await expect(page.getByRole('log')).toContainText('store 2 votes for store 1 in term 7');
 });
 
@@ -119,8 +120,8 @@ test('Script does not list the command that keeps a run going', async ({ page })
   await open(page, '#/a-store-dies?t=1s');
   expect(await page.evaluate(() => window.raftide.do('continueRun'))).toMatchObject({ ok: true });
   await page.locator('[data-verb=split]').click();
-  const script = await openTool(page, 'Script');
-  await expect(script.getByRole('list', { name: 'Commands' }).getByRole('listitem')).toHaveText([
+  const script = await openTool(page, say.dock.tools.script);
+  await expect(script.getByRole('list', { name: say.script.commands }).getByRole('listitem')).toHaveText([
     /Split/,
     /test-of-region-4/,
   ]);
@@ -136,7 +137,7 @@ test('no solid timer’s bar touches the words of a cell that the dock has made 
   await page.setViewportSize({ width: 1366, height: 768 });
   await open(page, '#/a-store-dies?t=4.752s&tool=log');
   const cell = page.locator('.stage [data-ref="peer:6@1"]');
-  await expect(cell).toContainText('candidate');
+  await expect(cell).toContainText(say.story.stage.candidate);
   const opacity = await cell.locator('.cause-bar').evaluate((bar) => Number(getComputedStyle(bar).opacity));
   expect(opacity).toBeLessThan(0.25);
 });

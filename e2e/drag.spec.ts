@@ -1,5 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect, frameOf, freshTest, leaderName, openAt, test, thing, until, upstream } from './helpers.ts';
+import { say } from './strings.ts';
 
 const leaderOf = async (page: Page, region: number): Promise<number> =>
   upstream(await frameOf(page)).find((row) => row.id === region)?.leader ?? 0;
@@ -76,7 +77,7 @@ test('a follower has nowhere to go where every store has a replica, and says why
       await expect(page.locator('[data-possible="false"]')).toHaveCount(2);
     },
   );
-  await expect(page.getByText(/already has a replica/).first()).toBeVisible();
+  await expect(page.getByText(say.drag.hasReplica).first()).toBeVisible();
 });
 
 test('a stroke from zone to zone cuts their link, and a zone pulled down by its name goes down', async ({

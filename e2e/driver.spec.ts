@@ -4,6 +4,7 @@ import { expect, inspector, freshTest as test } from './helpers.ts';
 import { showPixels } from './cheap-page.ts';
 import { lacksFfmpeg } from './ffmpeg.ts';
 import { TOOL_PANEL_IDS } from '../src/scenario/link/viewpoint.ts';
+import { exactly, say, startingWith, youKilled } from './strings.ts';
 
 /** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
 const QUICKLY = { url: './', pace: 0, rate: 5, timeout: '1m' } as const;
@@ -41,7 +42,7 @@ test('the driver clicks the verbs under a visible pointer, and stops at exact mo
     { at: expect.any(Number), action: 'kill process=store-3' },
   ]);
   // These were the words of Freeze up to release 0.5.
-  await demo.choose('process:capture-b', /^Freeze capture B$/, { wait: false });
+  await demo.choose('process:capture-b', exactly(say.offers.pause('capture B')), { wait: false });
   expect((await demo.raftide.commands()).at(-1)?.action).toBe('pause process=capture-b');
   expect(await page.evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
 });
@@ -90,7 +91,7 @@ test('a mistake in a demo is one line, and the demo can go on @full', async ({ p
       () => demo.choose('store:1', 'Explode'),
       /^choose: store:1 does not offer "Explode"; it offers: .*Kill.*$/,
     ],
-    [() => demo.choose('store:1', 'Restart'), /^choose: refused: store 1 is running$/],
+    [() => demo.choose('store:1', say.offers.labels.restart), /^choose: refused: store 1 is running$/],
     [() => demo.do('kil process=store-1'), /^do: .*did you mean kill.*$/],
     [() => demo.do('restart process=store-1'), /^do: .*store-1.*$/],
     [() => demo.seek(2 as never), /^seek: expected a time with a unit, such as "1.5s", got 2$/],
@@ -103,7 +104,7 @@ test('a mistake in a demo is one line, and the demo can go on @full', async ({ p
 
   await demo.open({ v: 1, id: 'short', untilUs: '300ms' });
   await expect(demo.killCapture()).rejects.toThrow('killCapture: refused: none here');
-  await expect(demo.waitFor('violation')).rejects.toThrow('The run ended before that happened.');
+  await expect(demo.waitFor('violation')).rejects.toThrow(say.until.never);
   await expect(demo.waitForSentence('never')).rejects.toThrow(/: the run has stopped; the page says ".*"$/);
 
   const hasty = await openDemo('first-light', { page, pace: 0, rate: 0.001, timeout: '300ms' });
@@ -122,7 +123,7 @@ test("an action is answered with its own sentence, though the script's next comm
   expect((await demo.raftide.moment()).at).toBeGreaterThan(8_000_000);
   expect(await demo.sentence()).toBe(sentence);
   // The script moved a leader at 8 s, which is no step of the capture's death.
-  await expect(page.locator('.story-steps')).toContainText('its lease expires');
+  await expect(page.locator('.story-steps')).toContainText(say.story.steps.leaseRunsOut);
   await expect(page.locator('.story-steps')).not.toContainText('times out');
   await demo.seek('16.1s');
   expect(await demo.sentence()).toMatch(/^The script /);
@@ -130,7 +131,7 @@ test("an action is answered with its own sentence, though the script's next comm
   await demo.open('first-light');
   await demo.show({ rate: 20, look: 'instruments' });
   await demo.seek('3s');
-  expect(await demo.do('kill process=store-1', { wait: false })).toMatch(/^You killed store 1\./);
+  expect(await demo.do('kill process=store-1', { wait: false })).toMatch(startingWith(youKilled('store 1')));
   expect(await demo.raftide.sentence()).toBe(await demo.sentence());
   await demo.raftide.undo();
   expect(await demo.do('pauseChangefeed changefeed=cf-1')).toMatch(/^You paused /);

@@ -5,6 +5,7 @@ import { linkWithPayload } from '../src/scenario/testing.ts';
 import { expect, frameOf, freshTest, momentOf, open, openAt, pause, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
 import { expectStop, goButton } from './lessons.ts';
+import { ANY_TEXT, containing, say, youKilled } from './strings.ts';
 
 const SIZES = [
   { width: 1440, height: 800 },
@@ -20,10 +21,10 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
 }) => {
   await openAt(page, 'healthy-cluster', '3s');
   await expect(page.locator('.dock-destinations > button')).toHaveText([
-    'Five designs',
-    'Real bugs',
-    'Cluster builder',
-    'Topologies',
+    say.stories.fiveDesigns,
+    say.stories.bugs,
+    say.header.builder,
+    say.header.layouts,
   ]);
   for (const size of SIZES.toReversed()) {
     await page.setViewportSize(size);
@@ -34,12 +35,12 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
       ':is(a, button, select, input, [role=slider]):not([data-spot], .term, .sr-only, .sr-only *):visible';
     expect(await page.locator(controls).count()).toBeLessThanOrEqual(30);
   }
-  await page.getByRole('button', { name: 'Real bugs' }).click();
-  await expect(page.getByRole('heading', { name: 'Real bugs' })).toBeInViewport();
+  await page.getByRole('button', { name: say.stories.bugs }).click();
+  await expect(page.getByRole('heading', { name: say.stories.bugs })).toBeInViewport();
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Five designs' }).click();
+  await page.getByRole('button', { name: say.stories.fiveDesigns }).click();
   await expect(page.locator('[data-path-open]')).toHaveCount(PUBLISHED_DESIGN_IDS.length);
-  await page.getByRole('link', { name: 'Undo recovery' }).click();
+  await page.getByRole('link', { name: say.stories.designs.undo.name }).click();
   await expect(page.locator('[data-path]')).toHaveAttribute('data-path', 'undo');
 });
 
@@ -47,7 +48,7 @@ test('leaving the lesson early returns to the visitor’s run, with their clicks
   await openAt(page, 'a-store-dies', '2.5s');
   const script = await commandsOf(page);
   await page.locator('[data-verb=kill]').click();
-  await expect(page.locator('[data-caption]')).toContainText('You killed');
+  await expect(page.locator('[data-caption]')).toContainText(containing(youKilled(ANY_TEXT)));
   await pause(page);
   await expect(page.locator('[data-toast]')).toHaveCount(0);
   const [moment, commands] = [await momentOf(page), await commandsOf(page)];
@@ -57,10 +58,10 @@ test('leaving the lesson early returns to the visitor’s run, with their clicks
     await goButton(page).dblclick();
     await expect(page).toHaveURL(/#\/explain\?.*stop=2/);
     await leave();
-    await expect(page.locator('[data-caption]')).toContainText('You killed');
+    await expect(page.locator('[data-caption]')).toContainText(containing(youKilled(ANY_TEXT)));
     expect([await momentOf(page), await commandsOf(page)]).toEqual([moment, commands]);
   };
-  await visit(() => page.getByRole('button', { name: 'Back to your run' }).click());
+  await visit(() => page.getByRole('button', { name: say.lesson.leave }).click());
   await page.evaluate(() => window.raftide.undo());
   expect(await commandsOf(page)).toEqual(script);
   await page.evaluate(() => window.raftide.redo());

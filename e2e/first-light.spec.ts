@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import type { StoreId } from '../src/model/ids.ts';
 import type { WordedFrame } from '../src/model/page-api.ts';
 import { libraryList } from '../src/scenario/library/index.ts';
 import { partOf } from '../tests/matrix.ts';
@@ -23,6 +24,7 @@ import {
   upstream,
 } from './helpers.ts';
 import { chooseByKeys, focusByArrows } from './keys.ts';
+import { say } from './strings.ts';
 
 /** The Region that these tests work on: none of the story's own commands touches it before 26 s. */
 const REGION = 4;
@@ -37,7 +39,7 @@ const healthOf = (frame: WordedFrame, process: string): string | undefined =>
 const ids = (frame: WordedFrame): readonly number[] => upstream(frame).map((row) => row.id);
 
 /** A store with a peer of the Region that does not lead it. */
-function followerOf(frame: WordedFrame, region: number): number {
+function followerOf(frame: WordedFrame, region: number): StoreId {
   const row = upstream(frame).find((each) => each.id === region);
   const store = row?.stores.find((id) => id !== row.leader);
   if (store === undefined) throw new Error(`Region ${region} has no follower`);
@@ -52,7 +54,7 @@ test('something happens within a second of the first picture', async ({ page }) 
       timeout: 1_000,
     })
     .toBeGreaterThan(first?.traceLength ?? 0);
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: say.timeline.pause, exact: true })).toBeVisible();
   await expect(thing(page, /^store 1$/)).toBeVisible();
   await expect(page.locator('[data-caption]')).toContainText(/\w+ \w+ \w+/);
 });
@@ -64,7 +66,7 @@ test(
     await openAt(page, 'first-light', '2s', 'log');
     const before = await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
 
-    await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
+    await choose(page, thing(page, leaderName(REGION)), say.offers.splitMiddle(REGION));
     const split = await until(page, 'the split', (frame) => ids(frame).length === ids(before).length + 1);
     const half = ids(split).find((id) => !ids(before).includes(id));
     await until(page, 'a leader of the new half', (frame) => leaderOf(frame, half ?? 0) !== 0);
@@ -80,18 +82,18 @@ test(
     await choose(
       page,
       thing(page, new RegExp(`^Region ${REGION}, store ${target}, follower`)),
-      `Transfer leader of Region ${REGION} to store ${target}`,
+      say.offers.transfer(REGION, target),
     );
     await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
     await expect(thing(page, leaderName(REGION, target))).toBeVisible();
     await expectAnnounced(page, `transfer the leader of Region ${REGION} to store ${target}`);
 
-    await choose(page, thing(page, CAPTURE_UP), 'Kill capture B');
+    await choose(page, thing(page, CAPTURE_UP), say.offers.kill('capture B'));
     await until(page, 'the kill', (frame) => healthOf(frame, CAPTURE) === 'down');
     await expect(thing(page, CAPTURE_DOWN)).toBeVisible();
     await expectAnnounced(page, 'kill capture B');
 
-    await choose(page, thing(page, CAPTURE_DOWN), 'Restart capture B');
+    await choose(page, thing(page, CAPTURE_DOWN), say.offers.restart('capture B'));
     await until(page, 'the restart', (frame) => healthOf(frame, CAPTURE) === 'up');
     await expect(thing(page, CAPTURE_UP)).toBeVisible();
     await expectAnnounced(page, 'restart capture B');
@@ -109,13 +111,13 @@ test('the same by keyboard alone @full', async ({ page }) => {
   await open(page);
   await page.keyboard.press('p');
   await page.keyboard.press('Space');
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(page.getByRole('button', { name: say.timeline.play, exact: true })).toBeVisible();
   await advanceUntil(page, (frame) => leaderOf(frame, REGION) !== 0 && frame.at > 2e6);
   const before = await frameOf(page);
 
   // From the stage: to the Region's leader with the arrows, its menu with Enter, down to the words.
   await focusByArrows(page, leaderName(REGION));
-  await chooseByKeys(page, `Split Region ${REGION} in the middle`);
+  await chooseByKeys(page, say.offers.splitMiddle(REGION));
   await advanceUntil(page, (frame) => ids(frame).length === ids(before).length + 1);
   const half = ids(await frameOf(page)).find((id) => !ids(before).includes(id)) ?? 0;
   await advanceUntil(page, (frame) => leaderOf(frame, half) !== 0);
@@ -127,15 +129,15 @@ test('the same by keyboard alone @full', async ({ page }) => {
 
   // From the palette, by words.
   const target = followerOf(await frameOf(page), REGION);
-  await typeIntoPalette(page, `Transfer leader of Region ${REGION} to store ${target}`);
+  await typeIntoPalette(page, say.offers.transfer(REGION, target));
   await advanceUntil(page, (frame) => leaderOf(frame, REGION) === target);
   await expect(thing(page, leaderName(REGION, target))).toBeVisible();
 
   await focusByArrows(page, CAPTURE_UP);
-  await chooseByKeys(page, 'Kill capture B');
+  await chooseByKeys(page, say.offers.kill('capture B'));
   await advanceUntil(page, (frame) => healthOf(frame, CAPTURE) === 'down');
   await focusByArrows(page, CAPTURE_DOWN);
-  await chooseByKeys(page, 'Restart capture B');
+  await chooseByKeys(page, say.offers.restart('capture B'));
   await advanceUntil(page, (frame) => healthOf(frame, CAPTURE) === 'up');
 
   await page.keyboard.press('l');
@@ -169,9 +171,9 @@ test('a copied link opened elsewhere shows the same moment of the same run', asy
   await openAt(page, 'first-light', '3s', 'log');
   await until(page, 'a leader', (frame) => leaderOf(frame, REGION) !== 0);
   await thing(page, leaderName(REGION)).click();
-  await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
+  await choose(page, thing(page, leaderName(REGION)), say.offers.splitMiddle(REGION));
   await seek(page, '4.2s');
-  await choose(page, thing(page, CAPTURE_UP), 'Kill capture B');
+  await choose(page, thing(page, CAPTURE_UP), say.offers.kill('capture B'));
   await seek(page, '6.123456s');
 
   const link = await copiedBy(page, copyLink(page));
@@ -203,7 +205,7 @@ test('a link of a story as it is stays short', async ({ page }) => {
 test('time goes back and forth, and a step is one event', async ({ page }) => {
   await openAt(page, 'first-light', '5s', 'log');
   const five = await momentOf(page);
-  await page.getByRole('button', { name: 'Next event' }).click();
+  await page.getByRole('button', { name: say.timeline.nextEvent }).click();
   const next = await momentOf(page);
   expect(next.at).toBeGreaterThanOrEqual(five.at);
   await seek(page, '1s');

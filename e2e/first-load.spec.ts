@@ -1,5 +1,6 @@
 import { firstScripts } from '../scripts/size.mjs';
 import { expect, freshTest as test } from './helpers.ts';
+import { say, zh } from './strings.ts';
 
 test(
   'the first story plays with only the scripts that the budget counts',
@@ -11,7 +12,7 @@ test(
       if (counted.some((file) => route.request().url().endsWith(file))) await route.continue();
     });
     await page.goto('./', { waitUntil: 'commit' });
-    await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+    await expect(page.getByRole('button', { name: say.timeline.pause, exact: true })).toBeVisible();
     await expect(page.locator('#skeleton')).toHaveCount(0);
     const clock = async () => /\d\.\d{3} s/.exec(await page.getByRole('main').innerText())?.[0];
     await expect.poll(clock).not.toBe(await clock());
@@ -19,8 +20,8 @@ test(
 );
 
 for (const [locale, sentence] of [
-  ['en-GB', 'This is a simulated TiKV cluster. Click a button below to see how it reacts.'],
-  ['zh-CN', '这是一个模拟的 TiKV 集群。点击下方的按钮，看看它如何应对。'],
+  ['en-GB', say.story.welcome],
+  ['zh-CN', zh.story.welcome],
 ] as const) {
   test.describe(locale, () => {
     test.use({ locale });

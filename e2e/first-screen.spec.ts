@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, frameOf, freshTest, openAt, openMenu, pause, seek, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
+import { ANY_NUMBER, ANY_TEXT, containing, say, youKilled } from './strings.ts';
 
 const SIZES = [
   { width: 1440, height: 900 },
@@ -44,7 +45,7 @@ for (const [language, words] of [
 test('a click that ends a built-in script raises no notice', async ({ page }) => {
   await openAt(page, 'a-store-dies', '2.5s');
   await page.locator('[data-verb=kill]').click();
-  await expect(page.locator('[data-caption]')).toContainText('You killed');
+  await expect(page.locator('[data-caption]')).toContainText(containing(youKilled(ANY_TEXT)));
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
   expect(await page.locator('[data-toast]').count()).toBe(0);
 });
@@ -53,9 +54,9 @@ test('a clock, a watermark and a message explain themselves under the pointer', 
   await openAt(page, 'healthy-cluster', '3.32s');
   const tooltip = page.getByRole('tooltip');
   await expect(page.locator('.stage-clock-kind')).toHaveText(['HLC↑100 ms', 'HLC', 'HLC']);
-  await expect(page.locator('.stage-span[data-lit]')).toHaveText('(−∞, g) sets the checkpoint');
+  await expect(page.locator('.stage-span[data-lit]')).toHaveText(say.story.stage.slowestSpan('(−∞, g)'));
   await page.locator('.stage-clock').first().hover();
-  await expect(tooltip).toContainText('The hybrid logical clock (HLC) of store 1');
+  await expect(tooltip).toContainText(say.story.clocks.of.hlc('store 1'));
   await page.locator('.stage-water').hover({ position: { x: 10, y: 10 } });
   await expect(tooltip).toContainText(/^Resolved ts of Region 12,964 ms, logical \d/);
   await page.locator('.stage-arrow').first().hover();
@@ -64,20 +65,24 @@ test('a clock, a watermark and a message explain themselves under the pointer', 
 
 test('with the TSO cache, a new leader’s flush is shown, and the legend stays', async ({ page }) => {
   await openAt(page, 'healthy-cluster', '3.32s');
-  await page.getByRole('button', { name: 'Timestamps from PD' }).click();
-  await expect(page.locator('.stage-clock-kind')).toHaveText([/\d+ cached/, /cached/, /cached/]);
+  await page.getByRole('button', { name: say.story.clocks.names['batch-tso'] }).click();
+  await expect(page.locator('.stage-clock-kind')).toHaveText([
+    containing(say.story.clocks.cached(ANY_NUMBER)),
+    /cached/,
+    /cached/,
+  ]);
   await page.locator('[data-verb=move]').click();
   await expect(page.locator('[data-caption]')).toContainText(/^You /);
   await pause(page);
   await seek(page, '3.5s');
-  await expect(page.locator('.stage-clock-kind')).toHaveText([/cached/, 'flushed', /cached/]);
-  await expect(diagram(page).getByText('vote request')).toBeVisible();
+  await expect(page.locator('.stage-clock-kind')).toHaveText([/cached/, say.story.clocks.flushed, /cached/]);
+  await expect(diagram(page).getByText(say.story.legend.vote)).toBeVisible();
 });
 
 test('a run from a link offers Explain this screen, in Menu if the header is narrow', async ({ page }) => {
   await openAt(page, 'wrong-remedy', '4.5s');
   await expect(page.locator('[data-explain]')).toBeVisible();
   await page.setViewportSize({ width: 390, height: 844 });
-  await (await openMenu(page)).getByRole('button', { name: 'Explain this screen' }).click();
+  await (await openMenu(page)).getByRole('button', { name: say.header.explain }).click();
   await expect(page).toHaveURL(/#\/explain/);
 });

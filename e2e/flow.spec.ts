@@ -17,6 +17,7 @@ import {
   typeIntoPalette,
 } from './helpers.ts';
 import { badLabels } from './labels.ts';
+import { messagesEn, say, startingWith } from './strings.ts';
 
 const flow = (page: Page) => page.locator('[data-view=flow]');
 const arrow = (page: Page, name: string | RegExp) => flow(page).getByRole('button', { name });
@@ -26,7 +27,7 @@ test('one button opens the flow of a click on a laptop, and an arrow leads to it
 }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await openAt(page, 'a-store-dies', '2s');
-  await page.getByRole('button', { name: /^Transfer leader/ }).click();
+  await page.getByRole('button', { name: startingWith(say.story.verbs.names.move) }).click();
   await page.locator('[data-flow-offer]').click();
   await seek(page, '2.5s');
   await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
@@ -38,15 +39,15 @@ test('one button opens the flow of a click on a laptop, and an arrow leads to it
   await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
   expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
 
-  await flow(page).getByRole('button', { name: 'All messages' }).click();
-  await expect(page.getByRole('button', { name: 'PD', exact: true })).toBeAttached();
+  await flow(page).getByRole('button', { name: say.spacetime.all }).click();
+  await expect(page.getByRole('button', { name: messagesEn.lanes.pd, exact: true })).toBeAttached();
   expect(await linkOf(page)).toContain('messages=all');
 });
 
 test('a finished flow opens at its start while the run plays on', async ({ page }) => {
   await page.setViewportSize({ width: 900, height: 650 });
   await openAt(page, 'a-store-dies', '2.32s');
-  await page.getByRole('button', { name: /^Merge/ }).click();
+  await page.getByRole('button', { name: startingWith(say.story.verbs.names.merge) }).click();
   await seek(page, '2.8s');
   await page.evaluate(() => window.raftide.play());
   await page.evaluate(() => window.raftide.show({ view: 'messages' }));
@@ -61,7 +62,7 @@ test('on a laptop, All messages has room for the nodes that a barrier passes', a
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, '#/ckpt-global-vs-partial?t=2.5s&tool=messages');
   const all = page.locator('[data-view=spacetime]');
-  await expect(all).toContainText('A recent barrier.');
+  await expect(all).toContainText(say.spacetime.recentBarrier);
   for (const name of ['global-meta', 'partial-compute-2'])
     await expect(all.getByTitle(name)).toBeInViewport({ ratio: 0.9 });
 });
@@ -78,12 +79,12 @@ test('the flow grows with the playhead, and leaves as Mermaid and as SVG with a 
   await seek(page, '3.6s');
   await expect(arrow(page, /save checkpoint/)).toBeAttached();
 
-  await flow(page).getByRole('button', { name: 'Copy as Mermaid' }).click();
+  await flow(page).getByRole('button', { name: messagesEn.flow.copy }).click();
   await expect
     .poll(() => page.evaluate(() => navigator.clipboard.readText()))
     .toMatch(/^sequenceDiagram\n[^]*#60;b#62;#59;x/);
   const saving = page.waitForEvent('download');
-  await flow(page).getByRole('button', { name: 'Save as SVG' }).click();
+  await flow(page).getByRole('button', { name: messagesEn.flow.save }).click();
   const svg = readFileSync(await (await saving).path(), 'utf8');
   expect(svg).toMatch(/<text[^>]*>save checkpoint</);
   expect(svg).toContain('&lt;b&gt;;x');
@@ -93,14 +94,14 @@ test('the flow grows with the playhead, and leaves as Mermaid and as SVG with a 
 test('all messages leave as Mermaid, with only the kinds that are shown', async ({ page }) => {
   await openAt(page, 'a-store-dies', '2s', 'messages');
   const copy = async () => {
-    await page.getByRole('button', { name: 'Export' }).click();
-    const source = await copiedBy(page, page.getByRole('button', { name: 'Copy as Mermaid' }));
+    await page.getByRole('button', { name: say.spacetime.export }).click();
+    const source = await copiedBy(page, page.getByRole('button', { name: messagesEn.flow.copy }));
     await page.keyboard.press('Escape');
     return source;
   };
-  await expect(page.getByText('Loading …')).toBeHidden();
+  await expect(page.getByText(say.spacetime.waiting)).toBeHidden();
   expect(await copy()).toMatch(/^sequenceDiagram\n[^]*store_\d->>store_\d: .*\(Msg/);
-  await page.getByRole('button', { name: 'Kinds' }).click();
+  await page.getByRole('button', { name: say.spacetime.kinds }).click();
   await page.getByRole('checkbox', { name: /^raft/i }).uncheck();
   await page.keyboard.press('Escape');
   expect(await copy()).not.toContain('(Msg');
@@ -118,10 +119,10 @@ test('a link opens the flow of a story’s own command, which scrolls on a phone
 test('on a phone the button of the flow leaves a step the room for its time', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'a-store-dies', '2s');
-  await page.getByRole('button', { name: /^Transfer leader/ }).click();
+  await page.getByRole('button', { name: startingWith(say.story.verbs.names.move) }).click();
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '2.008s');
-  await expect(page.locator('.story-steps p')).toContainText('it flushes its TSO cache');
+  await expect(page.locator('.story-steps p')).toContainText(say.story.steps.freshTimestamps);
   await expect(page.locator('.story-steps p b')).toBeInViewport({ ratio: 0.8 });
   await page.locator('[data-flow-offer]').click();
   await expect(arrow(page, /MsgTimeoutNow$/)).toBeAttached();
@@ -143,7 +144,7 @@ test('Messages draws the selected write, with as many refusals as its waterfall 
     .getByRole('button', { name: /NotLeader/ })
     .innerText();
   await expect(page.locator('.stage')).toBeInViewport({ ratio: 0.95 });
-  await page.getByRole('tab', { name: 'Messages' }).click();
+  await page.getByRole('tab', { name: say.dock.tools.messages }).click();
   await expect(flow(page).getByRole('button', { name: /^The put of/ })).toHaveAttribute(
     'aria-pressed',
     'true',
@@ -160,7 +161,7 @@ freshTest('Messages draws a write whose waterfall arrives after the tab was open
   await page.keyboard.press('ControlOrMeta+k');
   await page.getByRole('dialog').getByRole('combobox').fill('slowest write');
   await page.keyboard.press('Enter');
-  await page.getByRole('tab', { name: 'Messages' }).click();
+  await page.getByRole('tab', { name: say.dock.tools.messages }).click();
   await expect(page.locator('.tool-empty[aria-busy=true]')).toBeVisible();
   release();
   await expect(arrow(page, /^The put of/)).toHaveAttribute('aria-pressed', 'true');

@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, freshTest, open, openAt, pause, seek, test, upstream } from './helpers.ts';
+import { formEn, say } from './strings.ts';
 
 const form = (page: Page) => page.locator('.action-form');
 const spot = (page: Page, ref: string) => page.locator(`.stage [data-ref="${ref}"]`).first();
@@ -135,13 +136,13 @@ test('a message is delayed by 200 ms from its card', async ({ page }) => {
 test('Edit refuses what the run would refuse, and an unknown parameter', async ({ page }) => {
   await openAt(page, 'a-store-dies', '8s', 'script');
   const before = await commands(page);
-  await page.getByRole('button', { name: 'Edit: Restart store 3' }).click();
+  await page.getByRole('button', { name: say.script.edit(say.offers.restart('store 3')) }).click();
   await form(page).getByLabel('Process').selectOption('store 1');
-  await form(page).getByRole('button', { name: 'Save' }).click();
+  await form(page).getByRole('button', { name: say.timeline.edit.save }).click();
   await expect(form(page).getByLabel('Process')).toHaveAccessibleDescription('store 1 is running');
-  await form(page).getByText('As a command').click();
+  await form(page).getByText(formEn.asText).click();
   await form(page)
-    .getByLabel('Action')
+    .getByLabel(say.timeline.edit.action)
     .fill('fault id=f fault=slow-link from=store-1 to=store-2 delay=200ms');
   await page.keyboard.press('Enter');
   await expect(form(page).getByRole('alert')).toContainText('no parameter "delay"');

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { partOf } from '../tests/matrix.ts';
 import { chooseInTimers, expect, frameOf, linkOf, momentOf, openAt, pause, seek, test } from './helpers.ts';
+import { say, startingWith } from './strings.ts';
 
 const sentence = (page: Page) => page.locator('[data-caption]');
 
@@ -28,9 +29,9 @@ for (const [story, verb] of partOf(
     await openAt(page, story, '60s');
     expect((await frameOf(page)).run).toBe('ended');
     // A design's own verbs have moved the usual ones into the menu.
-    if (story === 'dr-undo') await page.getByRole('button', { name: 'More' }).click();
+    if (story === 'dr-undo') await page.getByRole('button', { name: say.story.verbs.more }).click();
     await page.locator(`[data-verb=${verb}], [data-more-verb=${verb}]`).click();
-    const undo = page.getByTitle('Undo (Ctrl Z)', { exact: true });
+    const undo = page.getByTitle(`${say.timeline.undo} (Ctrl Z)`, { exact: true });
     await expect(undo).toBeEnabled();
     if (story === 'dr-undo') await expect(page.getByText(/rewound to 4\.9 s/)).toBeVisible();
     await skip(page, 6);
@@ -53,16 +54,16 @@ test('a click stops the script’s repair too, and a button offers it', async ({
   await openAt(page, 'a-store-dies', '6s');
   await page.locator('[data-verb=split]').click();
   await skip(page, 2);
-  await page.locator('[data-way-out]', { hasText: 'Restart store 3' }).click();
-  await expect(sentence(page)).toContainText('restarted store 3');
+  await page.locator('[data-way-out]', { hasText: say.offers.restart('store 3') }).click();
+  await expect(sentence(page)).toContainText(say.story.actions.restarted('store 3'));
   await expect(page.locator('.story-caveat')).toHaveCount(0);
 });
 
 test('Keep running plays on, and is no change of the visitor’s', async ({ page }) => {
   await openAt(page, 'hlc-split', '5s');
-  await page.getByRole('button', { name: 'Keep running' }).click();
+  await page.getByRole('button', { name: say.story.transport.keepRunning }).click();
   await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(5_000_000);
-  await expect(sentence(page)).toHaveText(/^The run is continuing/);
+  await expect(sentence(page)).toHaveText(startingWith(say.story.keptRunning));
 });
 
 for (const width of partOf([390, 1440]))
@@ -79,14 +80,14 @@ for (const width of partOf([390, 1440]))
       ].join();
     };
     for (const [ref, label, problem] of [
-      ['process:pd-1', 'Kill', 'pd-1 down'],
-      ['process:pd-1', 'Restart', ''],
-      ['store:1', 'Freeze', 'store-1 paused'],
-      ['store:1', 'Resume', ''],
-      ['az:az-2', 'Isolate', 'cut-az-2'],
-      ['az:az-2', 'Reconnect', ''],
-      ['changefeed:cf-1', 'Slow down', 'slow-r-store-101'],
-      ['changefeed:cf-1', 'Speed up', ''],
+      ['process:pd-1', say.offers.labels.kill, 'pd-1 down'],
+      ['process:pd-1', say.offers.labels.restart, ''],
+      ['store:1', say.offers.labels.pause, 'store-1 paused'],
+      ['store:1', say.offers.labels.resume, ''],
+      ['az:az-2', say.offers.labels['partition-az'], 'cut-az-2'],
+      ['az:az-2', say.offers.labels.reconnect, ''],
+      ['changefeed:cf-1', say.offers.labels['slow-disk'], 'slow-r-store-101'],
+      ['changefeed:cf-1', say.offers.labels.speedUp, ''],
     ] as const) {
       await page.locator(`.stage [data-ref="${ref}"]`).click();
       await page.getByRole('toolbar').getByRole('button', { name: label }).click();
@@ -110,10 +111,10 @@ test('Production stops where the last command has shown its cost, and Fast comes
 }) => {
   await openAt(page, 'a-store-dies', '20s');
   const fast = await momentOf(page);
-  await chooseInTimers(page, 'Production');
+  await chooseInTimers(page, say.timers.names.real);
   await expect(page.locator('.stage-target')).toContainText('RawKV adds 3.0 s', { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(100_000_000);
-  await chooseInTimers(page, 'Shortened');
+  await chooseInTimers(page, say.timers.names.watchable);
   await expect(page.locator('.stage-target')).toContainText('it has every write');
   expect(await momentOf(page)).toEqual(fast);
 });

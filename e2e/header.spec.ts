@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, freshTest as test, open, painted, pause } from './helpers.ts';
+import { say } from './strings.ts';
 
 const WIDTHS = [1440, 1200, 1024, 900, 700, 560, 390];
 
@@ -53,7 +54,7 @@ for (const hash of ['#/ddl-every-kind?t=1s', '#/design/undo/2', '#/new'])
 
 test('a control of the header keeps the focus when it moves to the second row', async ({ page }) => {
   await open(page, '#/new');
-  const button = page.getByRole('button', { name: 'Show the JSON' });
+  const button = page.getByRole('button', { name: say.builder.showJson });
   await button.focus();
   await resized(page, 700);
   await expect(button).toBeFocused();

@@ -6,6 +6,7 @@ import type { Locator, Page, Worker } from '@playwright/test';
 import type {} from '../src/app/api.ts';
 import type { WordedFrame } from '../src/model/page-api.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
+import { say, startingWith } from './strings.ts';
 
 export { expect };
 export { endVisit, freshTest, test } from './fixtures.ts';
@@ -23,7 +24,7 @@ export async function open(page: Page, hash = '#/first-light'): Promise<void> {
 
 /** The header's Copy link: some tools have one of their own. */
 export function copyLink(page: Page): Locator {
-  return page.getByRole('banner').getByRole('button', { name: 'Copy link' });
+  return page.getByRole('banner').getByRole('button', { name: say.header.copyLink });
 }
 
 /** Opens a story and holds it at a moment. With a `tool` the dock is open, so an action keeps the script and does not play. */
@@ -107,25 +108,25 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
 
 /** The tabs of the bottom panel. */
 export const TAB_NAMES = [
-  'Checks',
-  'Log',
-  'Timeline',
-  'Messages',
-  'Inspector',
-  'Rules',
-  'What if?',
-  'Script',
-  'Recovery',
-  'Console',
+  say.dock.tools.checks,
+  say.dock.tools.log,
+  say.dock.tools.tracks,
+  say.dock.tools.messages,
+  say.dock.tools.inspector,
+  say.dock.tools.rules,
+  say.dock.whatIf,
+  say.dock.tools.script,
+  say.dock.tools.recovery,
+  say.dock.tools.console,
 ] as const;
 
 /** The views inside the bottom panel's tabs, by name, each with its tab's name and its own id. */
 const VIEWS: Readonly<Record<string, readonly [string, ToolId]>> = {
-  Servers: ['Inspector', 'servers'],
-  Heatmap: ['Timeline', 'heat'],
-  Timeouts: ['Inspector', 'timers'],
-  'Another setting or rule': ['What if?', 'variant'],
-  'A range of values': ['What if?', 'range'],
+  [say.dock.tools.servers]: [say.dock.tools.inspector, 'servers'],
+  [say.dock.tools.heat]: [say.dock.tools.tracks, 'heat'],
+  [say.dock.tools.timers]: [say.dock.tools.inspector, 'timers'],
+  [say.dock.tools.variant]: [say.dock.whatIf, 'variant'],
+  [say.dock.tools.range]: [say.dock.whatIf, 'range'],
 };
 
 /** The names of all tabs and views that `openTool` can open. */
@@ -143,7 +144,7 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   const [tab, view] = VIEWS[name] ?? [name];
   const panel = await openTab(page, tab);
   if (view === undefined) return panel;
-  const choice = panel.getByRole('button', { name: new RegExp(`^${name}`) }).first();
+  const choice = panel.getByRole('button', { name: startingWith(name) }).first();
   // What if? has no button for a range of values where the scenario has none to offer.
   if ((await choice.count()) === 0) await page.evaluate((id) => window.raftide.show({ view: id }), view);
   else await choice.click();
@@ -153,14 +154,14 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
 }
 
 async function openTab(page: Page, name: string): Promise<Locator> {
-  const dock = page.getByRole('region', { name: 'Tools', exact: true });
+  const dock = page.getByRole('region', { name: say.dock.title, exact: true });
   const panel = dock.getByRole('tabpanel', { name });
   await expect(dock.getByRole('tab').first()).toBeVisible();
   // The first screen names its tools only once the dock is open.
   if ((await dock.getByRole('tab').count()) === 1) await dock.locator('.dock-toggle').click();
-  const tab = dock.getByRole('tab', { name: new RegExp(`^${RegExp.escape(name)}`) });
+  const tab = dock.getByRole('tab', { name: startingWith(name) });
   // It has a tab only where there is something to recover.
-  if (name === 'Recovery' && (await tab.count()) === 0)
+  if (name === say.dock.tools.recovery && (await tab.count()) === 0)
     await page.evaluate(() => window.raftide.show({ view: 'recovery' }));
   else if ((await tab.getAttribute('aria-selected')) !== 'true') await tab.click();
   await expect(panel.locator('[data-view]').first()).toBeVisible();
@@ -175,8 +176,8 @@ export function inspector(page: Page): Locator {
 
 /** Opens the header's Menu. */
 export async function openMenu(page: Page): Promise<Locator> {
-  await page.getByRole('banner').getByRole('button', { name: 'Menu' }).click();
-  return page.getByRole('dialog', { name: 'Menu' });
+  await page.getByRole('banner').getByRole('button', { name: say.header.menu }).click();
+  return page.getByRole('dialog', { name: say.header.menu });
 }
 
 export async function chooseInMenu(page: Page, name: string): Promise<void> {
@@ -186,12 +187,16 @@ export async function chooseInMenu(page: Page, name: string): Promise<void> {
 /** Presses a button in the card of the run's timers. */
 export async function chooseInTimers(page: Page, name: string): Promise<void> {
   await page.locator('button[data-timers]:visible').click();
-  await page.getByRole('dialog', { name: 'Timeouts' }).getByRole('button', { name }).click();
+  await page.getByRole('dialog', { name: say.timers.title }).getByRole('button', { name }).click();
 }
 
 /** Opens the trade-off screen with the setting and range that its form proposes. */
 export async function openTradeOff(page: Page): Promise<void> {
-  await (await openTool(page, 'A range of values')).getByRole('button', { name: 'Run' }).click();
+  await (
+    await openTool(page, say.dock.tools.range)
+  )
+    .getByRole('button', { name: say.tradeOff.card.run })
+    .click();
 }
 
 /** Right-clicks a thing and chooses from its menu. */
@@ -203,11 +208,11 @@ export async function choose(page: Page, target: Locator, words: string): Promis
 
 /** What was done must be told in the log, and flagged on the run strip. */
 export async function expectAnnounced(page: Page, words: string): Promise<void> {
-  const log = await openTool(page, 'Log');
+  const log = await openTool(page, say.dock.tools.log);
   // A selection narrows the log.
-  const everything = log.getByRole('button', { name: 'Whole cluster', exact: true });
+  const everything = log.getByRole('button', { name: say.log.wholeCluster, exact: true });
   if ((await everything.count()) > 0) await everything.click();
-  await page.getByRole('searchbox', { name: 'Filter by text' }).fill(words);
+  await page.getByRole('searchbox', { name: say.log.filter }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
     page.getByRole('button', { name: new RegExp(`^${RegExp.escape(words)}, at `) }).first(),

@@ -15,6 +15,7 @@ import {
   seek,
   test,
 } from './helpers.ts';
+import { containing, say } from './strings.ts';
 
 /** Undo, exports, reloads and typed input, as far as they need a browser. `tests/page/walk.test.ts` mixes them at random. */
 
@@ -48,11 +49,11 @@ test('a click in the past names the clicks that it drops, and Undo steps back th
   await clickAt(page, '2.3s', 'kill');
   await clickAt(page, '1.5s', 'split');
   await expect(toast(page)).toContainText('That also removed “kill capture B” at 2.300 s.');
-  await toast(page).getByRole('button', { name: 'Undo' }).click();
+  await toast(page).getByRole('button', { name: say.timeline.undo }).click();
   expect(await actions(page)).toEqual(['kill']);
-  await button(page, 'Undo').click();
+  await button(page, say.timeline.undo).click();
   expect(await actions(page)).toEqual(script);
-  await expect(button(page, 'Undo')).toBeDisabled();
+  await expect(button(page, say.timeline.undo)).toBeDisabled();
   await typed(page, 'redo');
   await page.keyboard.press('Control+Shift+z');
   expect(await actions(page)).toEqual(['splitRegion']);
@@ -63,27 +64,27 @@ freshTest(
   async ({ page }) => {
     await open(page, '#/new');
     const regions = page.locator('[data-view=builder] [data-caption]');
-    await button(page, 'More Regions').click();
-    await button(page, 'Watch it').click();
+    await button(page, say.builder.more('Regions')).click();
+    await button(page, say.builder.watch).click();
     await expect(regions).toBeHidden();
     await expect(page).not.toHaveURL(/edit/);
     await page.goBack();
-    await button(page, 'More Regions').click();
-    await button(page, 'Run shorter').click();
+    await button(page, say.builder.more('Regions')).click();
+    await button(page, say.builder.runShorter).click();
     await reload(page);
     await expect(regions).toContainText('eight Regions');
     await expect(page.locator('.builder-foot output')).toHaveText('5 s');
-    await button(page, 'Undo').click();
+    await button(page, say.timeline.undo).click();
     await page.keyboard.press('Control+z');
     await expect(regions).toContainText('six Regions');
 
-    await button(page, 'Each pair…').click();
+    await button(page, say.builder.eachPair).click();
     const field = page.getByRole('spinbutton').first();
     const before = await field.inputValue();
     await field.clear();
     await field.pressSequentially('25000');
     await page.keyboard.press('Escape');
-    await button(page, 'Each pair…').click();
+    await button(page, say.builder.eachPair).click();
     await expect(field).toHaveValue(before);
   },
 );
@@ -91,15 +92,15 @@ freshTest(
 test('Share saves the run that is on the screen, and none where there is none', async ({ page }) => {
   await open(page, '#/forgotten-lease?break=R-NO-EARLY-VOTE');
   await page.evaluate(() => window.raftide.idle());
-  await typed(page, 'Share and save');
-  const saved = JSON.parse(String(await save(page, 'Save as file'))) as { rules: unknown };
+  await typed(page, say.share.open);
+  const saved = JSON.parse(String(await save(page, say.sharing.saveDocument))) as { rules: unknown };
   expect(saved.rules).toEqual({ off: ['R-NO-EARLY-VOTE'] });
-  expect(String(await save(page, 'Save Trace as JSONL'))).toContain('check.violated');
+  expect(String(await save(page, say.sharing.save(say.sharing.trace, 'JSONL')))).toContain('check.violated');
   await expect(page.getByRole('textbox', { name: /Playwright/ })).toHaveValue(/R-NO-EARLY-VOTE/);
 
   await open(page, '#/layouts');
-  await typed(page, 'Share and save');
-  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/#\/layouts/);
+  await typed(page, say.share.open);
+  await expect(page.getByRole('textbox', { name: say.sharing.link })).toHaveValue(/#\/layouts/);
   await expect(page.getByRole('button', { name: /Save as file|JSONL|Copy the snippet/ })).toHaveCount(0);
 });
 
@@ -107,14 +108,14 @@ freshTest(
   'a reload gives the moment of a playing run, and the way back to a lesson that was left',
   async ({ page }) => {
     await open(page, '#/h5-merge-without-flush?look=lesson&stop=2');
-    await button(page, 'Show everything').click();
+    await button(page, say.lesson.everything).click();
     await typed(page, 'kill process=store-3');
     const clicked = (await momentOf(page)).at;
     await page.evaluate(() => window.raftide.play(1));
     await expect.poll(async () => (await momentOf(page)).at).toBeGreaterThan(clicked + 500_000);
     await reload(page);
     expect((await momentOf(page)).at).toBeGreaterThan(clicked + 500_000);
-    await button(page, 'Back to the lesson').click();
+    await button(page, say.lesson.backTo).click();
     await expect(page).toHaveURL(/#\/h5-merge-without-flush\?.*look=lesson&stop=2/);
   },
 );
@@ -122,11 +123,11 @@ freshTest(
 freshTest('a hunt that has ended stays so, after Back and after a reload', async ({ page }) => {
   await open(page, '#/hunt/R-VOTE-LOG-CHECK');
   const hunt = page.locator('[data-view=hunt]');
-  await expect(button(page, 'Watch it fail')).toBeEnabled();
+  await expect(button(page, say.hunt.watch)).toBeEnabled();
   await button(page, 'Stop').click();
   await expect(hunt).toHaveAttribute('data-phase', 'done');
   const sentence = await hunt.locator('[data-caption]').textContent();
-  await button(page, 'Watch it fail').click();
+  await button(page, say.hunt.watch).click();
   await expect(page).toHaveURL(/#\/run\//);
   await page.goBack();
   expect(await hunt.getAttribute('data-phase')).toBe('done');
@@ -151,14 +152,14 @@ test('Enter in the palette does what was typed, or nothing', async ({ page }) =>
 
 test('a comparison’s link keeps its end, and Share’s link follows the run', async ({ page }) => {
   await open(page, '#/one-write?t=1s&vs=--set%20seed%3D2&upto=4s');
-  await expect(page.getByLabel('Up to')).toHaveValue('4s');
+  await expect(page.getByLabel(say.compare.until)).toHaveValue('4s');
   await page.evaluate(() => window.raftide.play());
-  await chooseInMenu(page, 'Find an action');
-  await page.locator('[cmdk-dialog] [cmdk-input]').fill('Share and save');
+  await chooseInMenu(page, say.header.find);
+  await page.locator('[cmdk-dialog] [cmdk-input]').fill(say.share.open);
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('dialog', { name: /Share/ })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: containing(say.sharing.title) })).toBeVisible();
   await seek(page, '2.5s');
-  await expect(page.getByRole('textbox', { name: 'Link' })).toHaveValue(/t=2\.5s.*upto=4s/);
+  await expect(page.getByRole('textbox', { name: say.sharing.link })).toHaveValue(/t=2\.5s.*upto=4s/);
 });
 
 test('the console keeps its answers while a busy run goes on', async ({ page }) => {
@@ -178,8 +179,8 @@ freshTest('a saved HTML file is one entry of the history, and saves itself', asy
     ['second.html', 2_000_000],
   ] as const) {
     await seek(page, at / 1e6);
-    await typed(page, 'Share and save');
-    writeFileSync(path.join(folder, name), await save(page, 'Save as one HTML file'));
+    await typed(page, say.share.open);
+    writeFileSync(path.join(folder, name), await save(page, say.sharing.saveOneFile));
     const entries = await page.evaluate(() => history.length);
     await page.goto(pathToFileURL(path.join(folder, name)).href);
     await page.waitForFunction(() => 'raftide' in window && window.raftide.ready);
@@ -189,8 +190,8 @@ freshTest('a saved HTML file is one entry of the history, and saves itself', asy
 
 freshTest('a paste into the plan’s field is a plan, and no text of the cluster', async ({ page }) => {
   await open(page, '#/one-write?t=0');
-  await chooseInMenu(page, 'Your cluster');
-  await button(page, 'Try an example').click();
+  await chooseInMenu(page, say.header.inspect);
+  await button(page, say.paste.example).click();
   const field = page.getByPlaceholder(/^remove 1 4/);
   await page.evaluate(() => navigator.clipboard.writeText('remove 1'));
   await field.focus();

@@ -9,6 +9,7 @@ import { partOf } from '../tests/matrix.ts';
 import { fileServer } from './file-server.ts';
 import type { Host } from './file-server.ts';
 import { expect, frameOf, momentOf, open, pause, seek, freshTest as test } from './helpers.ts';
+import { say } from './strings.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -54,9 +55,9 @@ for (const [name, start] of partOf(Object.entries(HOSTS), 2))
       return momentOf(page);
     };
     const save = async () => {
-      await page.getByRole('button', { name: 'Share', exact: true }).click();
+      await page.getByRole('button', { name: say.header.share, exact: true }).click();
       const saving = page.waitForEvent('download', { timeout: 60_000 });
-      await page.getByRole('button', { name: 'Save as one HTML file' }).click();
+      await page.getByRole('button', { name: say.sharing.saveOneFile }).click();
       await (await saving).saveAs(info.outputPath('run.html'));
     };
     let online, saved;

@@ -1,8 +1,8 @@
 import { sharing } from '../src/ui/strings/en/sharing.ts';
 import { writeUpWordsEn } from '../src/model/words/write-up.ts';
-import { say } from '../src/ui/strings/index.ts';
 import { axeOn } from './axe.ts';
 import { expect, freshTest, openAt, save, seek, test } from './helpers.ts';
+import { say, zh } from './strings.ts';
 
 const { html: AS_HTML, markdown: AS_MARKDOWN } = sharing.reportFormats;
 
@@ -49,8 +49,8 @@ freshTest.describe('in Chinese', () => {
     await page.goto('./#/a-store-dies?t=9s');
     await page.waitForFunction(() => 'raftide' in window);
     await page.evaluate(() => window.raftide.ready);
-    await page.getByRole('button', { name: '分享', exact: true }).click();
-    const html = (await save(page, '另存为网页')).toString();
+    await page.getByRole('button', { name: zh.header.share, exact: true }).click();
+    const html = (await save(page, zh.sharing.reportFormats.html)).toString();
     expect(html).toMatch(
       /<html lang="zh-Hans">.*<h1[^>]*>故障复盘：写入不可用.*store 3 崩溃.*<svg.*写入延迟/s,
     );

@@ -19,6 +19,7 @@ import {
   seek,
   thing,
 } from './helpers.ts';
+import { ANY_NUMBER, ANY_TEXT, say, startingWith, titleOf } from './strings.ts';
 
 /** From the text that an operator has to the answer, and on to the simulation. */
 
@@ -32,16 +33,16 @@ async function paste(page: Page, text: string): Promise<void> {
 // `src/dump/facts.test.ts` checks the answer to each question.
 test('a question is answered from a pasted text, and answers lead to stories', async ({ page }) => {
   await open(page, '');
-  await chooseInMenu(page, 'Your cluster');
+  await chooseInMenu(page, say.header.inspect);
   const [, text, answer] = must(TROUBLESHOOTING_TEST_CASES[0], 'a question');
-  await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
+  await expect(page.getByRole('region', { name: say.paste.shelf })).toBeVisible();
   await paste(page, text);
   await expect(page.getByText(answer)).toBeVisible();
   await press(page, /^Remove Paste/);
   await press(page, 'Try an example');
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);
-  await expect(page.getByRole('button', { name: 'Backpressure from a slow Kafka broker' })).toBeVisible();
+  await expect(page.getByRole('button', { name: titleOf('slow-sink-backpressure') })).toBeVisible();
   await paste(page, TROUBLESHOOTING_TEST_CASES.at(-1)?.[1] ?? '');
   await page.getByRole('region', { name: 'What is blocking barriers' }).getByRole('button').click();
   await expect(page).toHaveURL(/#\/ckpt-slow-view(\?|$)/);
@@ -49,12 +50,12 @@ test('a question is answered from a pasted text, and answers lead to stories', a
 
 test('a change is planned from menus, and its rehearsal runs to its end @full', async ({ page }) => {
   await open(page, '');
-  await chooseInMenu(page, 'Your cluster');
+  await chooseInMenu(page, say.header.inspect);
   await press(page, 'Try an example');
-  const plan = page.getByRole('region', { name: 'Plan a change' });
-  await plan.getByLabel('Remove a store…').selectOption('remove 1');
+  const plan = page.getByRole('region', { name: say.paste.plan.title });
+  await plan.getByLabel(say.paste.plan.remove).selectOption('remove 1');
   await expect(plan).toContainText(/\d+ replicas move/);
-  await plan.getByRole('button', { name: 'Watch it happen' }).click();
+  await plan.getByRole('button', { name: say.paste.whatIf }).click();
   await expect.poll(async () => (await frameOf(page)).rehearsal).not.toBeNull();
   await seek(page, '60s');
   expect((await frameOf(page)).rehearsal?.state).toBe('done');
@@ -80,11 +81,11 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   const north = page.getByRole('listitem').filter({ hasText: 'If north goes down' });
   await north.getByRole('button', { name: '1 Region' }).click();
   await expect(north.getByRole('row').last()).toContainText('60t1103 (north), 4 (north), 2 (east)');
-  await page.getByLabel('Dollars per GB').fill('0.1');
+  await page.getByLabel(say.paste.price).fill('0.1');
   await expect(page.getByText('$1,313 in 30 days')).toBeVisible();
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
 
-  await north.getByRole('button', { name: 'Watch it happen' }).click();
+  await north.getByRole('button', { name: say.paste.whatIf }).click();
   await expect(page).toHaveTitle(/Imported from PD/);
   await pause(page);
   await seek(page, '6s');
@@ -103,7 +104,7 @@ test('dropped files add up, a zone dies with one click, and nothing private leav
   expect(hidden).not.toMatch(/north|t108|example|machine|payroll|hunter2/);
 
   await press(page, 'Your cluster');
-  await page.getByLabel('Keep real zone names').check();
+  await page.getByLabel(say.paste.keepNames).check();
   await press(page, 'Run this cluster');
   await expect.poll(carried).toMatch(/north.*t108/);
   expect(await carried()).not.toMatch(/example|machine|payroll|hunter2/);
@@ -114,14 +115,14 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
   page,
 }) => {
   await open(page, '');
-  await chooseInMenu(page, 'Your cluster');
+  await chooseInMenu(page, say.header.inspect);
   await paste(page, pdCtlStoreOutput(EXAMPLE_CLUSTER) + pdCtlRegionOutput(EXAMPLE_CLUSTER));
   const north = page.getByRole('listitem').filter({ hasText: 'If north goes down' });
-  await north.getByRole('button', { name: 'Watch it happen' }).click();
+  await north.getByRole('button', { name: say.paste.whatIf }).click();
   await expect(page).toHaveTitle(/Imported from PD/);
   await pause(page);
   await seek(page, '6s');
-  const count = page.getByRole('region', { name: 'Unavailable Regions' }).locator('header b');
+  const count = page.getByRole('region', { name: say.board.stopped }).locator('header b');
   await expect(count).toHaveText('1');
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
   expect((await axeOn(page).include('[data-view=story]').analyze()).violations).toEqual([]);
@@ -132,14 +133,16 @@ test('the run of a cluster shows what stands still, with the dock closed and ope
 
   await seek(page, '500ms');
   await expect(count).toHaveText('0');
-  await openTool(page, 'Log');
+  await openTool(page, say.dock.tools.log);
   await seek(page, '6s');
   await expect(count).toHaveText('1');
   await expect(page.locator('[data-view=tide]')).toHaveCount(0);
   await expect(page.getByRole('button', { name: /^Store 3, down/ })).toBeVisible();
   await press(page, 'Cluster');
   await expect(count).toHaveCount(0);
-  await expect(thing(page, /^Region \d+, keys/)).toBeVisible();
+  await expect(
+    thing(page, startingWith(say.story.stage.regionName(ANY_NUMBER, ANY_TEXT, ANY_TEXT))),
+  ).toBeVisible();
   await press(page, 'Overview');
   await expect(count).toHaveText('1');
 });

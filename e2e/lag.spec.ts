@@ -1,11 +1,12 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { act, expect, frameOf, open, openAt, openTool, seek, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** The stage's bottom bar says how far the target is behind. Its inspector says why. */
 async function askWhy(page: Page): Promise<void> {
   await page.locator('.stage-target').click();
-  await page.getByRole('toolbar').getByRole('button', { name: 'Inspect' }).click();
+  await page.getByRole('toolbar').getByRole('button', { name: say.menu.inspect }).click();
 }
 
 test('a dead capture is named as the cause before the lag is large', async ({ page }) => {
@@ -14,7 +15,7 @@ test('a dead capture is named as the cause before the lag is large', async ({ pa
   await expect(page.locator('[data-blame]')).toContainText(/capture A/i);
   await expect(page.locator('[data-blame]')).not.toContainText('usual');
   // The target's age is another figure than the changefeed's lag, and says what it measures.
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   await expect(servers.getByText(/^last watermark [\d.]+ m?s old$/)).toBeVisible();
 });
 
@@ -47,7 +48,7 @@ test('the chain reaches into the store, and a slow link is shown and not blamed'
   );
   await expect(blame.getByRole('button', { name: /^the lock on/ })).toBeVisible();
   await expect(blame.getByRole('button', { name: /^the scripted action at 5/ })).toBeVisible();
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   await expect(servers.getByRole('button', { name: /^link .*slow/ })).toBeAttached();
 });
 
@@ -60,7 +61,7 @@ for (const [process, root] of [
     await openAt(page, 'first-light', '3s');
     expect(await act(page, `kill process=${process}`)).toBe('');
     await seek(page, '4s');
-    await expect(page.locator('#tab-checks')).toHaveText('Changefeed stalled');
+    await expect(page.locator('#tab-checks')).toHaveText(say.outcome.waiting['waiter.changefeed']);
     await expect(page.locator('#tab-checks')).toHaveAttribute('data-result', 'ok');
     await expect(page.locator('.stage-target')).toContainText(`behind; ${root}`);
     await askWhy(page);

@@ -1,12 +1,13 @@
 import { expect, openAt, openTool, test, TOOL_NAMES } from './helpers.ts';
+import { ANY_TEXT, exactly, say } from './strings.ts';
 
 /** Dialogs by what the palette calls them. */
 const DIALOGS = [
-  ['Lessons and scenarios', 'Lessons and scenarios'],
-  ['Legend and keyboard shortcuts', 'Legend and keyboard shortcuts'],
-  ['Glossary', 'Glossary'],
-  ['Share and save', 'Share'],
-  ['What is and is not modeled', 'About Raftide'],
+  [say.stories.title, say.stories.title],
+  [say.help.title, say.help.title],
+  [say.glossary.title, say.glossary.title],
+  [say.share.open, say.sharing.title],
+  [say.fidelity.open, say.fidelity.about],
 ] as const;
 
 test('on a narrow page the palette opens every dialog, and none is wider than it @full', async ({ page }) => {
@@ -42,7 +43,7 @@ test('on a narrow page no tool is wider than it', async ({ page }) => {
 
 test('whatever happens, the stage keeps its things inside it @full', async ({ page }) => {
   await openAt(page, 'first-light', '0s');
-  const stage = await page.getByRole('region', { name: /^Stores and Regions of/ }).boundingBox();
+  const stage = await page.getByRole('region', { name: exactly(say.story.map(ANY_TEXT)) }).boundingBox();
   if (stage === null) throw new Error('there is no stage');
   for (const at of [5, 17, 28, 40, 50, 58, 70]) {
     await page.evaluate(async (seconds) => {
@@ -50,7 +51,7 @@ test('whatever happens, the stage keeps its things inside it @full', async ({ pa
       await window.raftide.idle();
     }, at);
     const outside = await page
-      .getByRole('region', { name: /^Stores and Regions of/ })
+      .getByRole('region', { name: exactly(say.story.map(ANY_TEXT)) })
       .getByRole('button')
       .evaluateAll((buttons, inside) => {
         const out = [];

@@ -9,6 +9,7 @@ import {
   open,
   seek,
 } from './helpers.ts';
+import { ANY_NUMBER, say, startingWith } from './strings.ts';
 
 const cell = (page: Page, column: number, failure: string) =>
   page.locator(`[data-column="${column}"] [data-failure="${failure}"]`);
@@ -21,19 +22,19 @@ test('the presets are there without a run, and a cell is watched with its figure
   await expect(sentence(page)).toContainText('Only Three cities, 2-2-1 survives a city outage');
   await expect(page.locator('.layouts [data-waiting]')).toHaveCount(0);
   expect(page.workers().length).toBeLessThanOrEqual(workers);
-  await expect(cell(page, 0, 'city:a')).toContainText('Permanent data loss');
-  await page.getByRole('button', { name: /^AZ outage/ }).click();
+  await expect(cell(page, 0, 'city:a')).toContainText(say.layouts.cell.remedies['start-over']);
+  await page.getByRole('button', { name: startingWith(say.layouts.rows.zone) }).click();
   await cell(page, 1, 'zone:a1').click();
   const first = page.locator('.layouts-detail li').first();
   const stopS = Number(/(\d+)\ss without writes/.exec(await first.innerText())?.[1]);
-  await first.getByRole('button', { name: /^Watch/ }).click();
+  await first.getByRole('button', { name: startingWith(say.layouts.watch) }).click();
   await expect(page.locator('[data-view=map]')).toBeVisible();
   await seek(page, '70s');
   expect(Math.round((await frameOf(page)).outcome.service.withoutServiceMs / 1_000)).toBe(stopS);
   await page.goBack();
   await expect(sentence(page)).toContainText('Only Three cities');
   await expect(first).toBeInViewport();
-  await first.getByRole('button', { name: /^Watch/ }).click();
+  await first.getByRole('button', { name: startingWith(say.layouts.watch) }).click();
   await expect(page.locator('[data-view=map]')).toBeVisible();
 });
 
@@ -42,11 +43,11 @@ test('a layout of the builder is run beside two presets, and its link opens else
   browser,
 }) => {
   await open(page, '#/new');
-  await page.getByRole('button', { name: 'Open in Topologies' }).click();
+  await page.getByRole('button', { name: say.layouts.open }).click();
   await expect(sentence(page)).toContainText('Running');
-  await page.getByRole('button', { name: 'Cancel' }).click();
-  await expect(sentence(page)).toHaveText(/^Stopped after \d+ of \d+ runs/);
-  await page.getByRole('button', { name: 'Run the rest' }).click();
+  await page.getByRole('button', { name: say.timeline.edit.cancel }).click();
+  await expect(sentence(page)).toHaveText(startingWith(say.layouts.stopped(ANY_NUMBER, ANY_NUMBER)));
+  await page.getByRole('button', { name: say.layouts.resume }).click();
   await expect(page.getByRole('progressbar', { name: /of \d+ runs/ })).toBeVisible();
   await expect(cell(page, 2, 'city:a')).toContainText('without writes');
   const link = await copiedBy(page, copyLink(page));
@@ -55,7 +56,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);
   await expect(other.locator('[data-column="0"] [data-failure^="city:"]')).toContainText(
-    'Needs manual failover',
+    say.layouts.cell.remedies.switch,
     { timeout: 60_000 },
   );
   await other.context().close();
@@ -65,31 +66,31 @@ test('the menu leads there, columns are changed, and a phone shows one failure a
   page,
 }) => {
   await open(page);
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: 'Topologies' }).click();
+  await page.getByRole('button', { name: say.header.menu }).click();
+  await page.getByRole('button', { name: say.header.layouts }).click();
   await page.getByRole('button', { name: 'Change: Three cities, 2-2-1' }).click();
-  await page.getByRole('menuitem', { name: 'Remove this column' }).click();
-  await page.getByRole('button', { name: 'RawKV writes' }).click();
+  await page.getByRole('menuitem', { name: say.layouts.change.remove }).click();
+  await page.getByRole('button', { name: say.layouts.loads.raw }).click();
   await expect(page).toHaveURL(
     /#\/layouts\?of=three-zones,two-cities-2-2-1,standby-redo&load=raw&r=[\w.-]+$/,
   );
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.locator('.layouts-cell')).toHaveCount(3);
-  await page.getByRole('button', { name: 'Previous' }).click();
-  await expect(page.locator('.layouts-pager')).toContainText('AZ outage');
+  await page.getByRole('button', { name: say.layouts.previous }).click();
+  await expect(page.locator('.layouts-pager')).toContainText(say.layouts.rows.zone);
   expect(await page.locator('.layouts').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
 });
 
 test('a pasted cluster is asked for its cities @full', async ({ page }) => {
   await open(page, '');
-  await chooseInMenu(page, 'Your cluster');
-  await page.getByRole('button', { name: 'Try an example' }).click();
-  await page.getByRole('button', { name: 'Watch it happen' }).first().click();
-  await page.getByRole('button', { name: 'Open in Topologies' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Where are the zones?' });
+  await chooseInMenu(page, say.header.inspect);
+  await page.getByRole('button', { name: say.paste.example }).click();
+  await page.getByRole('button', { name: say.paste.whatIf }).first().click();
+  await page.getByRole('button', { name: say.layouts.open }).click();
+  const dialog = page.getByRole('dialog', { name: say.layouts.places.title });
   await dialog.getByRole('combobox').last().selectOption('City B');
-  await dialog.getByLabel('Round trip between A and B').fill('45');
-  await dialog.getByRole('button', { name: 'Open in Topologies' }).click();
+  await dialog.getByLabel(say.layouts.places.roundTrip('A', 'B')).fill('45');
+  await dialog.getByRole('button', { name: say.layouts.open }).click();
   await expect(page.locator('[data-column="0"] .layouts-map')).toContainText('45 ms');
   await expect(page.locator('[data-column="0"] [data-row="write"]')).toContainText(/\d\sms from A/, {
     timeout: 60_000,
@@ -98,7 +99,7 @@ test('a pasted cluster is asked for its cities @full', async ({ page }) => {
 
 test('the footer leads to published results, whose runs can be watched @full', async ({ page }) => {
   await page.goto('#/layouts');
-  await page.getByRole('button', { name: 'Published vs. simulated results' }).click();
+  await page.getByRole('button', { name: say.published.title }).click();
   await page.getByRole('button', { name: 'Watch: A store is killed' }).click();
   await expect(page.locator('[data-view=map]')).toBeVisible();
   await seek(page, '15s');

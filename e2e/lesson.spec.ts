@@ -8,6 +8,7 @@ import { showPixels } from './cheap-page.ts';
 import { demoOn } from './demo.ts';
 import { copiedBy, expect, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectStop, goButton } from './lessons.ts';
+import { say, startingWith } from './strings.ts';
 
 const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
 const explore = (page: Page) => page.locator('[data-lesson-explore]').click();
@@ -51,7 +52,7 @@ test('Show everything opens the same moment, and the way back takes back what wa
   await explore(page);
   expect(await momentOf(page)).toEqual(before);
   await page.locator('[data-ref="store:2"]').first().click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^Kill store 2/ }).click();
+  await page.getByRole('menuitem', { name: startingWith(say.offers.kill('store 2')) }).click();
   await expect.poll(async () => (await moment(page)).at).toBeGreaterThan(before.at);
   expect(await linkOf(page)).toContain('#/run/');
   await explore(page);
@@ -103,7 +104,7 @@ freshTest('any run with captions is a lesson, in an embed too', async ({ page })
   await page.getByRole('button', { name: 'Onward' }).click();
   await expectStop(page, 2);
   await expect(page.locator('[data-pointed]')).toHaveCount(0);
-  await expect(goButton(page)).toHaveText('Start again');
+  await expect(goButton(page)).toHaveText(say.lesson.again);
 
   await page.goto(`./?embed=v1&view=story${await ownLesson([])}`);
   await expect(page.locator('[data-verb=split]')).toBeVisible();
@@ -113,10 +114,12 @@ freshTest(
   'a reader keeps a lesson through stray keys and a reload, with its author’s changefeed',
   async ({ page }) => {
     await open(page, '#/two-feeds?t=1s&look=story&changefeed=cf-2&log=1');
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const share = page.getByRole('dialog', { name: 'Share' });
-    await share.getByLabel('As a lesson').check();
-    await page.goto(`${await copiedBy(page, share.getByRole('button', { name: 'Copy link' }))}&stop=2`);
+    await page.getByRole('button', { name: say.header.share, exact: true }).click();
+    const share = page.getByRole('dialog', { name: say.sharing.title });
+    await share.getByLabel(say.sharing.asLesson).check();
+    await page.goto(
+      `${await copiedBy(page, share.getByRole('button', { name: say.header.copyLink }))}&stop=2`,
+    );
     const expectAsAuthored = async () => {
       await expectStop(page, 2);
       await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();
@@ -130,7 +133,7 @@ freshTest(
     await explore(page);
     await expect(page).toHaveURL(/look=story/);
     await page.reload();
-    await page.getByRole('button', { name: 'Back to the lesson' }).click();
+    await page.getByRole('button', { name: say.lesson.backTo }).click();
     await expectAsAuthored();
   },
 );
@@ -138,7 +141,7 @@ freshTest(
 freshTest('letters can be switched off, which is remembered', async ({ page }) => {
   await open(page, '#/one-write?t=0.1s');
   await page.keyboard.press('?');
-  await page.getByLabel('Enable single-key shortcuts').uncheck();
+  await page.getByLabel(say.help.letterKeys).uncheck();
   await page.reload();
   await page.waitForFunction(() => 'raftide' in window);
   const before = await momentOf(page);

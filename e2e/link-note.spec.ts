@@ -3,6 +3,7 @@ import { encodeLink } from '../src/scenario/link/codec.ts';
 import { fingerprintSteps } from '../src/scenario/link/fingerprint.ts';
 import { systemTourStory } from '../src/scenario/library/first-light.ts';
 import { expect, freshTest, open, seek, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 const SAID =
   /^This link was made with another version of the model\. The run differs from the original starting at about 0\.\d s/;
@@ -15,7 +16,7 @@ test('a link that another model was made with says so in one line, until it is c
   const note = page.getByRole('status').filter({ hasText: SAID });
   await expect(note).toBeVisible();
   await page.evaluate(() => window.raftide.idle());
-  await note.getByRole('button', { name: 'Close' }).click();
+  await note.getByRole('button', { name: say.errors.close }).click();
   await expect(note).toHaveCount(0);
   await seek(page, '4s');
   await expect(note).toHaveCount(0);
@@ -63,6 +64,6 @@ freshTest('every screen tells the reader that its link is of another release @fu
   }
   await open(page, `#/first-light?r=${RELEASE_NAME}`);
   await expect(page.getByText('made with Raftide')).toHaveCount(0);
-  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: say.header.menu }).click();
   await expect(page.locator('.header-menu')).toContainText(`Release${RELEASE_NAME}`);
 });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { openDemo } from '../src/playwright/index.ts';
 import { expect, frameOf, freshTest, openAt, pause, seek, test } from './helpers.ts';
+import { ANY_TEXT, formEn, say, startingWith } from './strings.ts';
 
 async function skip(page: Page, seconds: number): Promise<void> {
   await page.evaluate(() => window.raftide.idle());
@@ -9,7 +10,7 @@ async function skip(page: Page, seconds: number): Promise<void> {
 }
 
 async function setLoad(page: Page, factor: string): Promise<void> {
-  await page.getByRole('button', { name: /^Load: / }).click();
+  await page.getByRole('button', { name: startingWith(say.load.name(ANY_TEXT, ANY_TEXT)) }).click();
   await page.getByRole('button', { name: factor, exact: true }).click();
 }
 
@@ -23,33 +24,33 @@ test('a visitor raises the load, slows Downstream, and sees the backlog drain', 
   await expect(page.locator('.stage-load')).toHaveText(/^× 30 ·[67]\d\d\/s$/);
 
   await downstream.click();
-  await page.getByRole('button', { name: 'Slow down' }).click();
+  await page.getByRole('button', { name: say.offers.labels['slow-disk'] }).click();
   await skip(page, 3);
   await expect(bar).toHaveText(/behind; the backlog is [\d,]+ changes and growing$/);
   await expect(page.locator('.cause-note')).toHaveCount(1);
 
   await downstream.click();
-  await page.getByRole('button', { name: 'Speed up' }).click();
+  await page.getByRole('button', { name: say.offers.labels.speedUp }).click();
   await skip(page, 4);
   await expect(sentence).toContainText(/Catching up took \d\.\d s\./);
 
   await setLoad(page, 'none');
   await skip(page, 1);
   await expect(page.locator('.stage-load')).toHaveText('0/s');
-  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await page.getByRole('button', { name: say.timeline.undo, exact: true }).click();
   await expect(page.locator('.stage-load')).toHaveAttribute('data-load', '30');
 });
 
 test('the page says why a factor or a form is missing', async ({ page }) => {
   await openAt(page, 'fr-vs-leader', '1s');
-  await page.getByRole('button', { name: /^Load: / }).click();
+  await page.getByRole('button', { name: startingWith(say.load.name(ANY_TEXT, ANY_TEXT)) }).click();
   await expect(page.locator('.load-card')).toContainText(
     'No × 10 or × 30: the page can simulate up to about 1,000 writes per second.',
   );
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+k');
   const search = page.getByRole('dialog').getByRole('combobox');
-  await search.fill('Begin a transaction');
+  await search.fill(formEn.kinds.txnBegin[0]);
   await expect(page.getByRole('dialog').getByRole('option').first()).toContainText('no bank workload');
   for (const word of ['QPS', 'rate', 'load']) {
     await search.fill(word);

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, open, freshTest as test } from './helpers.ts';
+import { say } from './strings.ts';
 
 declare global {
   interface Window {
@@ -38,7 +39,7 @@ for (const call of ['load', 'seek'])
     const sentence = page.locator('[data-caption]');
     await expect(sentence).toHaveText(/^Running .+ up to 7\.0 s\.$/);
     await expect(page.locator('[data-outline]')).toContainText('AZ 1');
-    await expect(page.locator('[data-timers]:visible')).toContainText('Shortened');
+    await expect(page.locator('[data-timers]:visible')).toContainText(say.timers.names.watchable);
     await expect(page.locator('[data-result]')).toHaveCount(0);
     await expect(page.locator('#root')).not.toContainText(
       /no changefeed|no Region|sent twice|checks? passed|s behind/,
@@ -58,9 +59,9 @@ for (const call of ['load', 'seek'])
 test('Watch from the start ends the wait', async ({ page }) => {
   await slowWorker(page, ['seek']);
   await page.goto('./#/first-light?t=100s');
-  await page.getByRole('button', { name: 'Watch from the start' }).click();
+  await page.getByRole('button', { name: say.waiting.fromStart }).click();
   await release(page);
-  await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await expect(page.getByRole('button', { name: say.timeline.pause })).toBeVisible();
   expect((await page.evaluate(() => window.raftide.moment())).at).toBeLessThan(10_000_000);
 });
 
@@ -73,10 +74,10 @@ test('a long seek dims the last picture, and its progress stands in the place of
     window.held = ['advance'];
     void window.raftide.seek(100);
   });
-  await expect(page.locator('[data-caption]')).toHaveText('Running to 100.0 s.');
+  await expect(page.locator('[data-caption]')).toHaveText(say.waiting.seeking('100.0 s'));
   await expect(page.locator('.story-body')).toHaveCSS('opacity', '0.4');
   await expect(page.locator('.story-time')).toContainText('1.000 s');
-  await page.getByRole('button', { name: 'Stop here' }).click();
+  await page.getByRole('button', { name: say.waiting.stop }).click();
   await release(page);
   await expect(page.locator('.story-body')).toHaveCSS('opacity', '1');
   expect((await page.evaluate(() => window.raftide.moment())).at).toBeLessThan(100_000_000);
@@ -89,7 +90,7 @@ test('the course and the builder show no story first', async ({ page }) => {
   await expect(page.locator('[data-view="story"]')).toHaveCount(0);
   await page.goto('about:blank');
   await page.goto('./#/new');
-  await expect(page.getByRole('main', { name: 'Cluster builder' })).toHaveAttribute('aria-busy', 'true');
+  await expect(page.getByRole('main', { name: say.header.builder })).toHaveAttribute('aria-busy', 'true');
   await expect(page.locator('[data-view="story"]')).toHaveCount(0);
   await release(page);
   await expect(page.locator('[data-view="builder"]')).toBeVisible();

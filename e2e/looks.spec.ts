@@ -18,24 +18,25 @@ import {
   thing,
 } from './helpers.ts';
 import { badLabels } from './labels.ts';
+import { ANY_TEXT, say, startingWith, titleOf } from './strings.ts';
 
-/** Links, calls, embeds and keys that are published, and so must go on working. Their names are spelled out here for that reason. */
+/** Links, calls, embeds and keys that are published, and so must go on working. Their ids are spelled out here for that reason. */
 
 /** Each view that is a tool, with the name of the tool and the `data-view` of its content. */
 const TOOL_VIEWS = [
-  ['spacetime', 'Messages', 'spacetime'],
-  ['tracks', 'Timeline', 'tracks'],
-  ['heat', 'Timeline', 'heat'],
-  ['recovery', 'Recovery', 'recovery'],
-  ['log', 'Log', 'log'],
-  ['checks', 'Checks', 'checks'],
-  ['console', 'Console', 'console'],
-  ['messages', 'Messages', 'spacetime'],
-  ['rules', 'Rules', 'rules'],
-  ['variant', 'What if?', 'variant'],
-  ['tries', 'What if?', 'tries'],
-  ['script', 'Script', 'script'],
-  ['servers', 'Inspector', 'servers'],
+  ['spacetime', say.dock.tools.messages, 'spacetime'],
+  ['tracks', say.dock.tools.tracks, 'tracks'],
+  ['heat', say.dock.tools.tracks, 'heat'],
+  ['recovery', say.dock.tools.recovery, 'recovery'],
+  ['log', say.dock.tools.log, 'log'],
+  ['checks', say.dock.tools.checks, 'checks'],
+  ['console', say.dock.tools.console, 'console'],
+  ['messages', say.dock.tools.messages, 'spacetime'],
+  ['rules', say.dock.tools.rules, 'rules'],
+  ['variant', say.dock.whatIf, 'variant'],
+  ['tries', say.dock.whatIf, 'tries'],
+  ['script', say.dock.tools.script, 'script'],
+  ['servers', say.dock.tools.inspector, 'servers'],
 ] as const;
 
 const caption = (page: Page) => page.locator('[data-caption]');
@@ -45,7 +46,7 @@ const replicas = (page: Page) => page.getByRole('button', { name: /^Region \d, s
 /** `name` is the open tool; null: the dock is closed. The story stands above it either way. */
 async function expectTool(page: Page, name: string | null): Promise<void> {
   await expect(caption(page)).toBeInViewport({ ratio: 1 });
-  await expect(page.getByRole('region', { name: 'Tools', exact: true })).toBeVisible();
+  await expect(page.getByRole('region', { name: say.dock.title, exact: true })).toBeVisible();
   if (name === null) await expect(page.getByRole('tabpanel')).toHaveCount(0);
   else await expect(page.getByRole('tabpanel')).toHaveAccessibleName(name);
 }
@@ -90,14 +91,14 @@ async function chooseStory(page: Page, title: string): Promise<void> {
 for (const [query, tool] of [
   ['', null],
   ['&look=story', null],
-  ['&look=instruments', 'Log'],
-  ['&tool=servers', 'Inspector'],
-  ['&look=instruments&tool=messages', 'Messages'],
+  ['&look=instruments', say.dock.tools.log],
+  ['&tool=servers', say.dock.tools.inspector],
+  ['&look=instruments&tool=messages', say.dock.tools.messages],
 ] as const)
   test(`the link ?t=4.6s${query} opens the story with ${tool ?? 'no tool'}`, async ({ page }) => {
     await open(page, `#/a-store-dies?t=4.6s${query}`);
     await expectTool(page, tool);
-    await expect(caption(page)).toContainText('Store 3 has crashed.');
+    await expect(caption(page)).toContainText(say.story.hasDied('Store 3'));
     await expect(page.locator('.stage [data-ref="peer:1@1"]')).toBeVisible();
   });
 
@@ -105,7 +106,7 @@ test('a link with vs= opens What if?, with either look, and is copied with it', 
   const versus = `vs=${encodeURIComponent('--off R-SORT')}`;
   for (const look of ['', '&look=story']) {
     await openAnew(page, `#/first-light?t=1s&${versus}${look}`);
-    await expectTool(page, 'What if?');
+    await expectTool(page, say.dock.whatIf);
     await expect(view(page, 'variant').getByRole('listitem')).toContainText('R-SORT');
     expect(await linkOf(page)).toContain(versus);
   }
@@ -116,10 +117,16 @@ test('a link with sel= selects on the stage, and in the inspector when the dock 
 }) => {
   await open(page, '#/a-store-dies?t=3s&sel=region:2&look=instruments');
   await expect(inspector(page).getByRole('heading', { name: 'Region 2' })).toBeVisible();
-  await expect(thing(page, /^Region 2, keys/)).toHaveAttribute('aria-pressed', 'true');
+  await expect(thing(page, startingWith(say.story.stage.regionName(2, ANY_TEXT, ANY_TEXT)))).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
   await openAnew(page, '#/a-store-dies?t=3s&sel=region:2');
   await expectTool(page, null);
-  await expect(thing(page, /^Region 2, keys/)).toHaveAttribute('aria-pressed', 'true');
+  await expect(thing(page, startingWith(say.story.stage.regionName(2, ANY_TEXT, ANY_TEXT)))).toHaveAttribute(
+    'aria-pressed',
+    'true',
+  );
 });
 
 test('link() writes the look, and the tool if one is open', async ({ page }) => {
@@ -129,7 +136,7 @@ test('link() writes the look, and the tool if one is open', async ({ page }) => 
     return [fields.get('look'), fields.get('tool')];
   };
   expect(await query()).toEqual(['story', null]);
-  await openTool(page, 'Heatmap');
+  await openTool(page, say.dock.tools.heat);
   expect(await query()).toEqual(['instruments', 'heat']);
   await openAnew(page, await linkOf(page));
   await expect(view(page, 'heat')).toBeVisible();
@@ -138,11 +145,11 @@ test('link() writes the look, and the tool if one is open', async ({ page }) => 
 test('a copied link opens in its look, whatever the recipient chose before', async ({ page }) => {
   await open(page, '');
   await pause(page);
-  const link = await copiedBy(page, page.getByRole('button', { name: 'Copy link' }));
-  await openTool(page, 'Log');
+  const link = await copiedBy(page, page.getByRole('button', { name: say.header.copyLink }));
+  await openTool(page, say.dock.tools.log);
   await expect(page).toHaveURL(/tool=log/);
   await page.reload();
-  await expectTool(page, 'Log');
+  await expectTool(page, say.dock.tools.log);
   await openAnew(page, link);
   await expectTool(page, null);
 });
@@ -151,8 +158,8 @@ test('show() opens and closes the dock by its look, and any tool by its view', a
   await open(page, '#/a-store-dies?t=3s');
   for (const [look, tool] of [
     ['story', null],
-    ['instruments', 'Log'],
-    ['instruments', 'Log'],
+    ['instruments', say.dock.tools.log],
+    ['instruments', say.dock.tools.log],
     ['story', null],
   ] as const) {
     await show(page, { look });
@@ -178,7 +185,7 @@ test('show() brings the parts of the stage out from behind a picture or a board,
   await openAnew(page, '#/ckpt-slow-view?t=1s');
   for (const [id, part] of [
     ['map', replicas(page).first()],
-    ['latency', page.getByRole('button', { name: 'Write latency' })],
+    ['latency', page.getByRole('button', { name: say.story.chart.latency })],
     ['tide', page.locator('.stage-water')],
   ] as const) {
     await show(page, { view: id });
@@ -206,11 +213,13 @@ for (const [query, parts] of partOf([
 ] as const))
   test(`?embed=v1${query} shows ${parts.join(', ')}, and names its timers`, async ({ page }) => {
     await embed(page, query);
-    await expect(caption(page)).toContainText('Store 3 has crashed.');
+    await expect(caption(page)).toContainText(say.story.hasDied('Store 3'));
     const marks = { map: replicas(page), tide: view(page, 'tide'), latency: page.locator('.chart-title') };
     for (const [part, mark] of Object.entries(marks))
       await expect(mark.first(), part).toBeVisible({ visible: parts.some((each) => each === part) });
-    await expect(page.getByRole('button', { name: /^Shortened/ })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: startingWith(say.timers.names.watchable) })).toBeInViewport(
+      { ratio: 1 },
+    );
     await expect(view(page, 'timeline')).toBeInViewport({ ratio: 1 });
     expect(await badLabels(page)).toEqual([]);
   });
@@ -220,7 +229,9 @@ test('an embed shows any tool alone, whatever its link says of the dock', async 
     await embed(page, `&view=${id}`, '#/a-store-dies?t=1s&look=instruments');
     await expect(view(page, content), id).toBeInViewport({ ratio: 1 });
     await expect(page.locator('.stage, .dock')).toHaveCount(0);
-    await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 1 });
+    await expect(page.getByRole('button', { name: say.timeline.play, exact: true })).toBeInViewport({
+      ratio: 1,
+    });
   }
 });
 
@@ -243,13 +254,13 @@ test('an embed shows the boards of views and of an imported cluster', async ({ p
 test('P opens and closes the dock, and I, L, C, V and E open their tools', async ({ page }) => {
   await open(page, '#/a-store-dies?t=3s');
   for (const [key, tool] of [
-    ['p', 'Log'],
-    ['c', 'Checks'],
-    ['v', 'What if?'],
-    ['l', 'Log'],
-    ['e', 'Script'],
+    ['p', say.dock.tools.log],
+    ['c', say.dock.tools.checks],
+    ['v', say.dock.whatIf],
+    ['l', say.dock.tools.log],
+    ['e', say.dock.tools.script],
     ['p', null],
-    ['p', 'Script'],
+    ['p', say.dock.tools.script],
     ['p', null],
   ] as const) {
     await page.keyboard.press(key);
@@ -265,7 +276,7 @@ test('1 to 4 focus the stage, the tide, the chart and the dock', async ({ page }
     ['1', page.locator('.stage [data-ref^="region:"]:focus')],
     ['2', thing(page, /^Downstream/)],
     ['3', page.locator('.stage').getByRole('slider')],
-    ['4', page.getByRole('tab', { name: /^Checks/ })],
+    ['4', page.getByRole('tab', { name: startingWith(say.dock.tools.checks) })],
   ] as const) {
     await page.keyboard.press(key);
     await expect(part, key).toBeFocused();
@@ -295,29 +306,29 @@ for (const width of [1440, 390])
   test(`a pointer opens the dock and closes it at ${width} px @full`, async ({ page }) => {
     await page.setViewportSize({ width, height: 844 });
     await open(page, '');
-    await openTool(page, 'Log');
-    await expectTool(page, 'Log');
-    await expect(page.getByRole('button', { name: 'Copy link' })).toBeInViewport({ ratio: 1 });
-    await page.getByRole('button', { name: 'Tools', exact: true }).click();
+    await openTool(page, say.dock.tools.log);
+    await expectTool(page, say.dock.tools.log);
+    await expect(page.getByRole('button', { name: say.header.copyLink })).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: say.dock.title, exact: true }).click();
     await expectTool(page, null);
   });
 
 test('the cluster is drawn after a streaming story, and a reload keeps the tool @full', async ({ page }) => {
   await open(page, '#/first-light?tool=checks');
-  await chooseStory(page, 'One slow view blocks all the others');
-  await chooseStory(page, 'A store dies');
+  await chooseStory(page, titleOf('ckpt-slow-view'));
+  await chooseStory(page, titleOf('a-store-dies'));
   await expect(replicas(page)).toHaveCount(18);
   await page.reload();
-  await expectTool(page, 'Checks');
+  await expectTool(page, say.dock.tools.checks);
 });
 
 test('Inspect opens the inspector under the story', async ({ page }) => {
   await open(page, '#/a-store-dies?t=3s&look=story');
   await thing(page, /^Region 1, store 1/).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: 'Inspect' }).click();
+  await page.getByRole('menuitem', { name: say.menu.inspect }).click();
   await expect(inspector(page).getByRole('heading', { name: /Region 1/ })).toBeVisible();
   await expect(replicas(page)).toHaveCount(18);
-  await page.getByRole('button', { name: 'Tools', exact: true }).click();
+  await page.getByRole('button', { name: say.dock.title, exact: true }).click();
   await expect(inspector(page)).toHaveCount(0);
 });
 
@@ -325,7 +336,7 @@ test('a finished run goes on at a click', async ({ page }) => {
   await open(page, '#/rawkv-case-3-3-transfer?t=0s&look=story');
   await seek(page, '600s');
   const { at } = await frameOf(page);
-  await page.getByRole('button', { name: /^Kill capture/ }).click();
+  await page.getByRole('button', { name: startingWith(say.story.verbs.names.kill) }).click();
   await expect(page.locator('[data-caption]')).toContainText('You killed capture A');
   await expect.poll(async () => (await frameOf(page)).at).toBeGreaterThan(at);
 });

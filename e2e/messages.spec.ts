@@ -12,6 +12,7 @@ import {
   typeIntoPalette,
 } from './helpers.ts';
 import { chooseByKeys, tabTo } from './keys.ts';
+import { say, startingWith } from './strings.ts';
 
 /** Steps until raft messages are on their way and selects the first with the keys; gives its number. */
 async function catchRaftMessage(page: Page): Promise<number> {
@@ -36,7 +37,7 @@ async function catchRaftMessage(page: Page): Promise<number> {
   throw new Error('no raft message on its way');
 }
 
-const actions = (page: Page) => inspector(page).getByRole('button', { name: 'Actions' });
+const actions = (page: Page) => inspector(page).getByRole('button', { name: say.story.verbs.title });
 
 test('a message is chosen by keys alone and dropped from its menu; the link replays it @full', async ({
   page,
@@ -44,7 +45,7 @@ test('a message is chosen by keys alone and dropped from its menu; the link repl
   const message = await catchRaftMessage(page);
   await expect(inspector(page)).toContainText(/store \d → store \d/i);
   await tabTo(page, actions(page));
-  await chooseByKeys(page, 'Drop this message');
+  await chooseByKeys(page, say.offers.dropMessage);
   await page.evaluate(() => window.raftide.idle());
   const isDoomed = (rows: Awaited<ReturnType<typeof frameOf>>) =>
     rows.flights.filter((row) => Math.floor(row.id) === message).map((row) => row.doomed);
@@ -65,11 +66,11 @@ test('a message is delayed from the inspector, and repeated through the palette'
     (await frameOf(page)).flights.find((row) => Math.floor(row.id) === message)?.dueAt ?? 0;
   const before = await dueAt();
   await actions(page).click();
-  await page.getByRole('menuitem', { name: 'Delay it by 20 ms' }).click();
+  await page.getByRole('menuitem', { name: say.offers.delayMessage('20 ms') }).click();
   await page.evaluate(() => window.raftide.idle());
   expect(await dueAt()).toBe(before + 20_000);
   const { flightsTotal } = await frameOf(page);
-  await typeIntoPalette(page, 'Deliver it twice');
+  await typeIntoPalette(page, say.offers.duplicateMessage);
   expect((await frameOf(page)).flightsTotal).toBe(flightsTotal + 1);
 });
 
@@ -77,7 +78,7 @@ test('what has arrived stays in the inspector with the reason why nothing can be
   await catchRaftMessage(page);
   await seek(page, (await frameOf(page)).at / 1e6 + 1);
   await actions(page).click();
-  const drop = page.getByRole('menuitem', { name: /^Drop this message/ });
+  const drop = page.getByRole('menuitem', { name: startingWith(say.offers.dropMessage) });
   await expect(drop).toHaveAttribute('aria-disabled', 'true');
   await expect(drop).toContainText('is not in flight');
 });
@@ -86,7 +87,7 @@ test('a long touch on a message selects it and opens its menu, as a right click 
   await openAt(page, 'two-feeds', '3s', 'log');
   const arrow = page.locator('.stage-arrow[data-ref]').first();
   await arrow.dispatchEvent('pointerdown', { pointerType: 'touch' });
-  await expect(page.getByRole('menuitem', { name: 'Drop this message' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: say.offers.dropMessage })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(inspector(page)).toContainText(/^Message/);
 });

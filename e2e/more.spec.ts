@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, freshTest, openAt, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 const more = (page: Page) => page.locator('.story-verb[data-more]');
 const item = (page: Page, name: string | RegExp) => page.getByRole('menuitem', { name });
@@ -43,7 +44,7 @@ test('the arrow keys reach every action of More, and a refused one says why', as
   await expect(lastLine(page)).toContainText('would leave 2 stores for 3 replicas');
   await page.keyboard.press('Enter');
   await page.keyboard.press('ArrowLeft');
-  await expect(lastLine(page)).toHaveText('Freeze store 1');
+  await expect(lastLine(page)).toHaveText(say.offers.pause('store 1'));
   await page.keyboard.press('Enter');
   await expect.poll(() => commands(page)).toContain('pause process=store-1');
   await expect(more(page)).toBeFocused();

@@ -17,6 +17,7 @@ import {
   seek,
   test,
 } from './helpers.ts';
+import { ANY_NUMBER, exactly, say, startingWith } from './strings.ts';
 
 const badge = (page: Page) => page.locator('[data-result]');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -59,13 +60,13 @@ function hasShade(page: Page): Promise<boolean> {
 test('the builder counts the writes that wait, and says what an edit changed @full', async ({ page }) => {
   await open(page, '#/new');
   await ran(page);
-  await expect(badge(page)).toHaveText(/^OK · \d+ checks passed$/);
+  await expect(badge(page)).toHaveText(exactly(say.outcome.ok(ANY_NUMBER)));
   for (const store of [1, 2]) {
     await button(page, 'kill').click();
-    await page.getByRole('menuitem', { name: `Kill store ${store}`, exact: true }).click();
+    await page.getByRole('menuitem', { name: say.offers.kill(`store ${store}`), exact: true }).click();
     await ran(page);
   }
-  await expect(badge(page)).toHaveText('Writes unavailable');
+  await expect(badge(page)).toHaveText(say.outcome.unavailable);
   await expect(page.locator('[data-figure=slowest] b')).toHaveText(/^3\.\d s$/);
   await expect(page.locator('[data-figure=gap]')).toContainText(/^Writes unavailable ongoingwas 1\.\d s$/);
   await expect(page.locator('[data-effects]')).toContainText(
@@ -80,8 +81,10 @@ test('the builder counts the writes that wait, and says what an edit changed @fu
   }
 
   await badge(page).click();
-  await button(page, 'Show the checks').click();
-  await expect(page.getByRole('tab', { name: /^Checks/, selected: true })).toBeVisible();
+  await button(page, say.outcome.toChecks).click();
+  await expect(
+    page.getByRole('tab', { name: startingWith(say.dock.tools.checks), selected: true }),
+  ).toBeVisible();
 });
 
 test('the builder does not call an action at the end of the run harmless', async ({ page }) => {
@@ -89,7 +92,7 @@ test('the builder does not call an action at the end of the run harmless', async
   await expect(page.locator('[data-figure=slowest] b')).toContainText('ms', { timeout: 60_000 });
   await ran(page);
   expect(await act(page, 'kill process=store-1')).toBe('');
-  await expect(page.locator('[data-effects]')).toContainText('Too soon to tell');
+  await expect(page.locator('[data-effects]')).toContainText(say.difference.tooSoon);
 });
 
 test('the builder keeps actions that come while it runs, and cuts none of their words', async ({ page }) => {
@@ -111,7 +114,12 @@ test('the builder keeps actions that come while it runs, and cuts none of their 
 
 test('the builder keeps no dots of former runs', async ({ page }) => {
   await open(page, '#/new');
-  for (const load of ['Bank transfers', 'Hot keys (YCSB A)', 'Key-value', 'None']) {
+  for (const load of [
+    say.builder.loads.bank,
+    say.builder.loads.ycsb,
+    say.builder.loads.mixed,
+    say.builder.loads.none,
+  ]) {
     await button(page, load).click();
     await ran(page);
   }
@@ -132,13 +140,13 @@ freshTest(
 
     await badge(page).press('Enter');
     await expect(badge(page)).toHaveAttribute('data-result', 'degraded');
-    const parts = page.getByRole('region', { name: 'Run status' });
+    const parts = page.getByRole('region', { name: say.outcome.title });
     await expect(parts.locator('dt')).toHaveText([
-      'Waiting',
-      'Safety',
-      'Availability',
-      'Replication',
-      'Not checked',
+      say.outcome.parts.waiting,
+      say.outcome.parts.safety,
+      say.outcome.parts.service,
+      say.outcome.parts.delivery,
+      say.outcome.parts.notJudged,
     ]);
     await expect(parts).toContainText('All four threads are waiting.');
     expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
@@ -154,13 +162,13 @@ test('in an embed, which has no dock, the badge opens its card by keyboard', asy
   for (const store of [1, 2]) expect(await act(page, `kill process=store-${store}`)).toBe('');
   await seek(page, '7s');
   await badge(page).press('Enter');
-  const card = page.getByRole('dialog', { name: 'Run status' });
+  const card = page.getByRole('dialog', { name: say.outcome.title });
   await expect(card.getByRole('term')).toHaveText([
-    'Waiting',
-    'Safety',
-    'Availability',
-    'Replication',
-    'Not checked',
+    say.outcome.parts.waiting,
+    say.outcome.parts.safety,
+    say.outcome.parts.service,
+    say.outcome.parts.delivery,
+    say.outcome.parts.notJudged,
   ]);
   await expect(card).toContainText('All four threads are waiting.');
   expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
@@ -187,34 +195,34 @@ test('the page has the outcome of the headless run, and prints one lag', async (
 
   const lagMs = outcome.delivery[0]?.lagMs ?? 0;
   await expect(button(page, `Downstream: ${secondsWithTenths(lagMs * 1_000)} behind`)).toBeVisible();
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   await expect(servers.getByText(formatAge(lagMs), { exact: true }).first()).toBeVisible();
 });
 
 test('before anything has run nothing holds, and the changefeed is starting', async ({ page }) => {
   await open(page, '#/first-light?t=0s&look=story');
-  await expect(badge(page)).toHaveText('Nothing has run yet');
+  await expect(badge(page)).toHaveText(say.outcome.notBegun);
   await expect(button(page, 'Downstream: starting')).toBeVisible();
   await seek(page, '15s');
   const { outcome, checks } = await frameOf(page);
   expect(outcome.safety.judged).toBeLessThan(checks.length);
-  await expect(badge(page)).toHaveText(`OK · ${outcome.safety.judged} checks passed`);
+  await expect(badge(page)).toHaveText(say.outcome.ok(outcome.safety.judged));
 });
 
 freshTest('a comparison leads with the time without service @full', async ({ page }) => {
   const variant = encodeURIComponent(`--do 'at=3s fault id=f fault=cut-link from=client-1 to=store-2'`);
   await page.goto(`./#/first-light?t=2s&vs=${variant}`);
-  const tool = page.getByRole('tabpanel', { name: 'What if?' });
+  const tool = page.getByRole('tabpanel', { name: say.dock.whatIf });
   await expect(tool.locator('[data-effects]')).toContainText(
     /^The variant is worse in 3 of 3 pairs of runs: writes are unavailable for [\d.]+ s/,
     { timeout: 60_000 },
   );
-  await expect(tool.locator('[data-result]')).toHaveText([/^OK/, 'Writes unavailable']);
-  const waiting = tool.getByRole('row', { name: /^Failed · still waiting/ });
+  await expect(tool.locator('[data-result]')).toHaveText([/^OK/, say.outcome.unavailable]);
+  const waiting = tool.getByRole('row', { name: startingWith(say.range.rows.unanswered) });
   await expect(waiting.getByRole('cell')).toHaveText(['0 · 0', /^0 · [1-9]/]);
   const painted = await watchPaintedWords(page);
   await seek(page, '4s');
-  await expect.poll(painted).toContain('dashed: the variant');
+  await expect.poll(painted).toContain(say.latency.variant);
 });
 
 test('on a phone every screen of a run has one badge, in sight @full', async ({ page }) => {
@@ -228,7 +236,7 @@ test('on a phone every screen of a run has one badge, in sight @full', async ({ 
     await open(page, hash);
     if (hash.includes('design')) await page.locator('[data-lesson-explore]').click();
     await expect(badge(page)).toBeInViewport({ ratio: 1 });
-    await expect(button(page, 'Copy link')).toBeInViewport({ ratio: 1 });
+    await expect(button(page, say.header.copyLink)).toBeInViewport({ ratio: 1 });
   }
 });
 

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, open, openAt, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** Each test makes a second request before the first is answered. `ui/state/overlap.test.ts` tries random ones. */
 
@@ -13,7 +14,7 @@ test('a story that is opened during a long seek plays undimmed', async ({ page }
   await expect(page.locator('[data-waiting=seeking]')).toBeVisible();
   await page.evaluate(() => (location.hash = '#/one-write'));
   await expect(page).not.toHaveTitle(/First light/);
-  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeEnabled();
+  await expect(page.getByRole('button', { name: say.timeline.pause, exact: true })).toBeEnabled();
   await expect(page.locator('[data-waiting]')).toHaveCount(0);
 });
 

@@ -7,11 +7,12 @@ import { encodeLink } from '../src/scenario/link/codec.ts';
 import { aStoreDiesStory } from '../src/scenario/library/a-store-dies.ts';
 import { copiedBy, expect, freshTest, momentOf, open, openTool, test } from './helpers.ts';
 import { expectStop, goButton } from './lessons.ts';
+import { ANY_TEXT, containing, say, startingWith, youKilled } from './strings.ts';
 
 const PHONE = { width: 390, height: 700 };
 
 const lineOf = (script: Locator, index: number) =>
-  script.getByRole('region', { name: 'Captions' }).getByRole('listitem').nth(index);
+  script.getByRole('region', { name: say.author.captions }).getByRole('listitem').nth(index);
 
 freshTest(
   'a lesson made with the mouse on the first screen is the same in a link, an embed and a file @full',
@@ -27,36 +28,39 @@ freshTest(
     ] as const;
     await playPause.click();
     await page.locator(`.stage [data-ref="${capture}"]`).first().click();
-    const script = await openTool(page, 'Script');
+    const script = await openTool(page, say.dock.tools.script);
     const add = async (words: string) => {
-      await script.getByLabel('New caption').fill(words);
-      await script.getByRole('button', { name: 'Add caption' }).click();
+      await script.getByLabel(say.author.newCaption).fill(words);
+      await script.getByRole('button', { name: say.author.addButton }).click();
       await expect(page.locator('[data-caption]')).toHaveText(words.replaceAll('**', ''));
-      await expect(script.getByLabel('New caption')).toBeFocused();
+      await expect(script.getByLabel(say.author.newCaption)).toBeFocused();
     };
     // The first two captions and the click between them are made at one moment.
     await add(stops[0].words.replace('This capture', '**$&**'));
     await page
-      .getByRole('button', { name: /^Kill capture/ })
+      .getByRole('button', { name: startingWith(say.story.verbs.names.kill) })
       .first()
       .click();
-    await expect(page.locator('[data-caption]')).toContainText('You killed');
+    await expect(page.locator('[data-caption]')).toContainText(containing(youKilled(ANY_TEXT)));
     await add(stops[1].words);
     const { at } = await momentOf(page);
     await playPause.click();
     await playPast(at + 100_000);
     await page.locator('.stage [data-ref="store:2"]').first().click();
     await add(stops[2].words);
-    await lineOf(script, 1).getByLabel('Button').fill(stops[1].button);
+    await lineOf(script, 1).getByLabel(say.author.button).fill(stops[1].button);
 
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const share = page.getByRole('dialog', { name: 'Share' });
-    await share.getByLabel('As a lesson').check();
-    const link = await copiedBy(page, share.getByRole('button', { name: 'Copy link' }));
+    await page.getByRole('button', { name: say.header.share, exact: true }).click();
+    const share = page.getByRole('dialog', { name: say.sharing.title });
+    await share.getByLabel(say.sharing.asLesson).check();
+    const link = await copiedBy(page, share.getByRole('button', { name: say.header.copyLink }));
     const [article, file] = [info.outputPath('article.html'), info.outputPath('lesson.html')];
-    writeFileSync(article, await copiedBy(page, share.getByRole('button', { name: 'Copy the snippet' })));
+    writeFileSync(
+      article,
+      await copiedBy(page, share.getByRole('button', { name: say.sharing.copySnippet })),
+    );
     const saving = page.waitForEvent('download');
-    await share.getByRole('button', { name: 'Save as one HTML file' }).click();
+    await share.getByRole('button', { name: say.sharing.saveOneFile }).click();
     await (await saving).saveAs(file);
 
     const profile = await browser.newContext({ viewport: PHONE, reducedMotion: 'reduce' });
@@ -99,15 +103,15 @@ test('a lesson is edited under Show everything, and a long caption leaves its bu
   }));
   const link = await encodeLink({ ...aStoreDiesStory, beats }, { at: null, selection: null, look: 'lesson' });
   await open(page, link.ok ? link.value : '');
-  await page.getByRole('button', { name: 'Show everything' }).click();
-  const script = await openTool(page, 'Script');
-  await script.getByRole('button', { name: 'Remove all' }).click();
-  await script.getByRole('button', { name: 'Undo' }).click();
-  await script.getByRole('button', { name: 'Remove caption 2' }).click();
+  await page.getByRole('button', { name: say.lesson.everything }).click();
+  const script = await openTool(page, say.dock.tools.script);
+  await script.getByRole('button', { name: say.author.removeAll }).click();
+  await script.getByRole('button', { name: say.timeline.undo }).click();
+  await script.getByRole('button', { name: say.author.remove(2) }).click();
   const long = `${'x'.repeat(200)}${' and so on'.repeat(170)}`;
-  await script.getByLabel('Caption 1', { exact: true }).fill(long);
-  await lineOf(script, 0).getByLabel('Button').fill('Go on '.repeat(20));
-  await page.getByRole('button', { name: 'Back to the lesson' }).click();
+  await script.getByLabel(say.author.caption(1), { exact: true }).fill(long);
+  await lineOf(script, 0).getByLabel(say.author.button).fill('Go on '.repeat(20));
+  await page.getByRole('button', { name: say.lesson.backTo }).click();
   await expectStop(page, 1);
   await expect(page.locator('[data-caption]')).toHaveText(long);
   for (const size of [PHONE, { width: 960, height: 400 }]) {
@@ -170,15 +174,15 @@ for (const [story, refs] of Object.entries(POINTED))
 test('a lesson shows the lag chart of a second changefeed, and a message in flight', async ({ page }) => {
   await open(page, '#/two-feeds?t=3s');
   await page.getByRole('button', { name: 'cf-2', exact: true }).click();
-  const script = await openTool(page, 'Script');
-  await script.getByRole('button', { name: 'Remove all' }).click();
-  await script.getByLabel('New caption').fill('See **the lag**.');
-  await script.getByLabel('Points at').first().selectOption('The lag');
-  await script.getByRole('button', { name: 'Add caption' }).click();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  const share = page.getByRole('dialog', { name: 'Share' });
-  await share.getByLabel('As a lesson').check();
-  await page.goto(await copiedBy(page, share.getByRole('button', { name: 'Copy link' })));
+  const script = await openTool(page, say.dock.tools.script);
+  await script.getByRole('button', { name: say.author.removeAll }).click();
+  await script.getByLabel(say.author.newCaption).fill('See **the lag**.');
+  await script.getByLabel(say.author.points).first().selectOption(say.author.parts['stage:lag']);
+  await script.getByRole('button', { name: say.author.addButton }).click();
+  await page.getByRole('button', { name: say.header.share, exact: true }).click();
+  const share = page.getByRole('dialog', { name: say.sharing.title });
+  await share.getByLabel(say.sharing.asLesson).check();
+  await page.goto(await copiedBy(page, share.getByRole('button', { name: say.header.copyLink })));
   await expectStop(page, 1);
   await expect(page.locator('[data-pointed]')).toHaveAttribute('data-parts', 'stage:lag');
   await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import type { WrittenInspection as Inspection } from '../src/model/page-api.ts';
 import { expect, frameOf, inspector, openAt, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** What the inspector shows of a Region's raft group, as a person sees it. */
 
@@ -36,14 +37,14 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
   const leader = now.log?.rows.find((row) => row.leader)?.store ?? 0;
   const followers = now.log?.rows.filter((row) => !row.leader).map((row) => row.store) ?? [];
   expect(followers).toHaveLength(2);
-  const table = panel.getByRole('table', { name: 'progress' });
+  const table = panel.getByRole('table', { name: say.inspector.progress });
   await expect(table.getByRole('columnheader')).toHaveText([
-    'follower',
-    'match',
-    'next',
-    'sending',
-    'in flight',
-    'heard from',
+    say.inspector.follower,
+    say.inspector.matched,
+    say.inspector.next,
+    say.inspector.sends,
+    say.inspector.inFlight,
+    say.inspector.heard,
   ]);
   for (const store of followers) {
     const seen = now.log?.rows.find((row) => row.store === store)?.progress;
@@ -55,7 +56,7 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
       String(seen?.next),
       'replicate: appends',
       /^\d+ appends?$/,
-      'recently',
+      say.inspector.heardLately,
     ]);
     await expect(
       panel
@@ -79,7 +80,7 @@ test('a replica that moves shows its snapshot in flight and then both halves of 
   await openAt(page, 'az-move', '1s', 'inspector');
   await goUntil(page, ['progress', 'snapshot up to \\d+ in flight']);
   const panel = inspector(page);
-  await expect(panel.getByRole('table', { name: 'progress' })).toContainText(
+  await expect(panel.getByRole('table', { name: say.inspector.progress })).toContainText(
     /snapshot: a snapshot.*snapshot up to \d+/,
   );
   await expect(panel.locator('dd').filter({ hasText: 'learners' })).toContainText('store 4');
@@ -87,7 +88,7 @@ test('a replica that moves shows its snapshot in flight and then both halves of 
   await expect(panel.locator('dd').filter({ hasText: 'incoming voters' })).toContainText('store 4');
   await expect(panel.locator('dd').filter({ hasText: 'outgoing voters' })).toContainText('store 3');
   await expect(panel.locator('dd').filter({ hasText: 'needed' })).toContainText('a majority of both');
-  await expect(panel.getByRole('table', { name: 'progress' }).locator('tbody tr')).toHaveCount(3);
+  await expect(panel.getByRole('table', { name: say.inspector.progress }).locator('tbody tr')).toHaveCount(3);
 });
 
 /** What the inspector says of each type of message beside sender, receiver, epoch and term. */

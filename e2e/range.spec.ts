@@ -5,9 +5,9 @@ import { axeOn } from './axe.ts';
 import { demoOn } from './demo.ts';
 import { expect, freshTest, linkOf, momentOf, open, openAt, openTool, painted, test } from './helpers.ts';
 import { canvasTest, expectWholeLabels } from './labels.ts';
+import { containing, say, startingWith } from './strings.ts';
 
-const table = (page: Page) =>
-  page.locator('.stage-below').getByRole('table', { name: 'Metrics for the range' });
+const table = (page: Page) => page.locator('.stage-below').getByRole('table', { name: say.range.table });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const selected = async (page: Page) => (await page.evaluate(() => window.raftide.range()))?.selected;
 
@@ -43,7 +43,7 @@ test('the mouse reads a write, measures an outage, zooms to it and back, and a c
   await expect(table(page)).toContainText(`The slowest of only ${range.latencyCount} and`);
   expect((await axeOn(page).include('.stage').analyze()).violations).toEqual([]);
 
-  await button(page, 'Zoom in').click();
+  await button(page, say.range.zoomIn).click();
   await expect.poll(async () => (await momentOf(page)).at).toBe(range.to);
   expect(await linkOf(page)).toMatch(/&range=([\d.s-]+)&zoom=\1/);
   const middle = await pointAt(page, 0.37, 0.98);
@@ -60,8 +60,8 @@ test('the mouse reads a write, measures an outage, zooms to it and back, and a c
     });
   }).toPass();
 
-  await button(page, 'Zoom out').click();
-  await button(page, 'Clear the range').click();
+  await button(page, say.range.zoomOut).click();
+  await button(page, say.range.clear).click();
   await expect(table(page)).toHaveCount(0);
   expect(await linkOf(page)).not.toMatch(/range=|zoom=/);
 });
@@ -96,7 +96,7 @@ for (const link of ['a-store-dies?t=4.9s', 'fr-vs-leader?t=4.9s'])
     await page.setViewportSize({ width: 1366, height: 650 });
     await open(page, `#/${link}&range=4s-4.9s&zoom=3s-4.9s`);
     const chart = must(await page.locator('.stage [data-seeker]').boundingBox(), 'the chart');
-    for (const name of ['Zoom out', 'Zoom in', 'Clear the range']) {
+    for (const name of [say.range.zoomOut, say.range.zoomIn, say.range.clear]) {
       const { y, height } = must(await button(page, name).boundingBox(), name);
       expect(y + height).toBeLessThanOrEqual(chart.y);
     }
@@ -105,17 +105,21 @@ for (const link of ['a-store-dies?t=4.9s', 'fr-vs-leader?t=4.9s'])
 test('the keyboard selects a range, Log shows its lines, and Escape clears it', async ({ page }) => {
   await openAt(page, 'a-store-dies', '4.8s');
   await page.keyboard.press('3');
-  await expect(page.getByRole('slider', { name: 'Playback bar' })).toBeFocused();
+  await expect(page.getByRole('slider', { name: say.story.chart.timeline })).toBeFocused();
   for (const key of ['Left', 'Left', 'Left', 'Right']) await page.keyboard.press(`Shift+Arrow${key}`);
-  await expect(table(page).getByRole('columnheader')).toHaveText([/Selected/, '4.6–4.8 s', '4.4–4.6 s']);
-  await expect(table(page).getByRole('row', { name: /^Failed · still waiting/ })).toBeVisible();
-  const log = await openTool(page, 'Log');
+  await expect(table(page).getByRole('columnheader')).toHaveText([
+    containing(say.range.selected),
+    '4.6–4.8 s',
+    '4.4–4.6 s',
+  ]);
+  await expect(table(page).getByRole('row', { name: startingWith(say.range.rows.unanswered) })).toBeVisible();
+  const log = await openTool(page, say.dock.tools.log);
   await expect(log.getByRole('log').getByRole('button').first()).toHaveText(/^4\.[67]\d\d s/);
   // Even in a window only 740 px high, the range's buttons must stay visible together with its table.
   await page.setViewportSize({ width: 1366, height: 740 });
   await painted(page);
   await page.locator('.story-body').evaluate((body) => body.scrollTo(0, body.scrollHeight));
-  await expect(button(page, 'Zoom in')).toBeInViewport({ ratio: 0.95 });
+  await expect(button(page, say.range.zoomIn)).toBeInViewport({ ratio: 0.95 });
   await page.keyboard.press('Escape');
   await expect(table(page)).toHaveCount(0);
   await expect(log).toBeVisible();
@@ -127,10 +131,10 @@ test('the chart’s card has the figures of what is in view, as the driver reads
   // The driver has waited for the table, so this does not.
   expect(await table(page).isVisible()).toBe(true);
   await page.keyboard.press('Escape');
-  await button(page, 'Write latency').click();
+  await button(page, say.story.chart.latency).click();
   const card = page.getByRole('dialog');
   await expect(card.getByRole('row', { name: /^Median/ })).toContainText('1.3 s');
-  await card.getByRole('button', { name: 'Select this range' }).click();
+  await card.getByRole('button', { name: say.range.select }).click();
   await expect(table(page)).toContainText('–6.07');
 
   const { selected: later, before } = await demo.selectRange('6s', '7s', { zoom: true });
@@ -144,8 +148,8 @@ test('the chart’s card has the figures of what is in view, as the driver reads
 test('opening a tool at a story’s end keeps the whole run in the chart', async ({ page }) => {
   await openAt(page, 'rawkv-case-3-1-split', '60s');
   await expect(page.locator('.story-ending')).toBeVisible();
-  await openTool(page, 'Checks');
-  await button(page, 'Write latency').click();
+  await openTool(page, say.dock.tools.checks);
+  await button(page, say.story.chart.latency).click();
   await expect(page.getByRole('dialog').getByRole('columnheader').last()).toHaveText(/^0–/);
 });
 
@@ -183,7 +187,7 @@ freshTest.describe('on a phone', () => {
     await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     await expect(table(page)).toContainText('1.3 s');
     await expect(table(page)).toBeInViewport({ ratio: 0.99 });
-    await button(page, 'Zoom in').tap();
-    await expect(button(page, 'Zoom out')).toBeInViewport();
+    await button(page, say.range.zoomIn).tap();
+    await expect(button(page, say.range.zoomOut)).toBeInViewport();
   });
 });

@@ -15,6 +15,7 @@ import {
   test,
 } from './helpers.ts';
 import { DemoError, openDemo } from '../src/playwright/index.ts';
+import { say, titleOf } from './strings.ts';
 
 const LAPTOP = { width: 1366, height: 650 };
 
@@ -26,13 +27,13 @@ const commands = (page: Page) =>
 test('the page says what it is, and offers no tool that has nothing to do', async ({ page }) => {
   await page.setViewportSize(LAPTOP);
   await openAt(page, 'a-store-dies', '1s');
-  await expect(page.getByRole('banner').getByText('A TiKV and TiCDC simulator')).toBeVisible();
-  await expect(page.getByRole('banner')).not.toContainText('Find the failure');
-  await expect(page.getByRole('tab', { name: 'Recovery' })).toHaveCount(0);
+  await expect(page.getByRole('banner').getByText(say.app.tagline)).toBeVisible();
+  await expect(page.getByRole('banner')).not.toContainText(say.header.hunt);
+  await expect(page.getByRole('tab', { name: say.dock.tools.recovery })).toHaveCount(0);
   await copyLink(page).click();
   await expect(page.locator('[data-toast]')).toContainText('only on this computer');
-  await (await openMenu(page)).getByRole('button', { name: 'About' }).click();
-  await expect(page.getByRole('dialog', { name: 'About Raftide' })).toContainText(
+  await (await openMenu(page)).getByRole('button', { name: say.header.about }).click();
+  await expect(page.getByRole('dialog', { name: say.fidelity.about })).toContainText(
     'simulated from assumed costs',
   );
 });
@@ -44,7 +45,7 @@ test('Enter runs the highlighted row of the palette', async ({ page }) => {
   await page.locator('[cmdk-input]').fill('put key=disaster value=1');
   await expect(highlighted).toContainText('put key=disaster');
   await page.locator('[cmdk-input]').fill('a disaster with no recovery plan');
-  await expect(highlighted).toContainText('A disaster with no recovery plan');
+  await expect(highlighted).toContainText(titleOf('dr-nothing'));
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/dr-nothing/);
 });
@@ -87,10 +88,10 @@ async function dropAVote(page: Page, press: Press): Promise<void> {
   await openAt(page, 'a-store-dies', '2s');
   await act(page, 'kill process=store-1');
   await seek(page, 3.7);
-  await press(page.locator('.story-steps button', { hasText: 'it requests votes' }));
+  await press(page.locator('.story-steps button', { hasText: say.story.steps.asksForVotes }));
   await press(button(page, /: vote request from store \d to store [23]/));
   await expect(page.getByRole('toolbar')).toContainText('Vote for me in term');
-  await press(button(page, 'Drop'));
+  await press(button(page, say.arrow.drop));
   await expect(sentence(page)).toContainText('dropped the vote request');
   await pause(page);
   await seek(page, 6.5);
@@ -101,16 +102,18 @@ function writeThrough(victim: string, name: string) {
   return async (page: Page, press: Press): Promise<void> => {
     await openAt(page, 'a-store-dies', '2s');
     await press(page.locator(`[data-ref="${victim}"]`).first());
-    await press(button(page, 'Kill'));
+    await press(button(page, say.offers.labels.kill));
     await pause(page);
     await seek(page, 2.1);
-    await press(button(page, 'Client'));
-    await press(button(page, 'Write a key'));
+    await press(button(page, say.story.stage.client));
+    await press(button(page, say.story.verbs.names['write-key']));
     await pause(page);
     await seek(page, 2.8);
     await expect(page.locator('.story-steps')).toContainText(`waiting: ${name} is down`);
     await seek(page, 8);
-    await expect(page.locator('.story-steps [data-state=done]', { hasText: 'replicated' })).toBeAttached();
+    await expect(
+      page.locator('.story-steps [data-state=done]', { hasText: say.story.steps.copied }),
+    ).toBeAttached();
   };
 }
 
@@ -121,7 +124,7 @@ for (const [name, task] of [
 ] as const) {
   test(`${name} with the mouse, and Undo takes that back`, async ({ page }) => {
     await task(page, (target) => target.click());
-    await button(page, 'Undo').click();
+    await button(page, say.timeline.undo).click();
     await expect.poll(() => commands(page)).not.toMatch(/put|dropMessage/);
   });
 
@@ -165,12 +168,12 @@ freshTest(
 
 test('a bank’s client offers a transfer, and an added store one click that fills it', async ({ page }) => {
   await openAt(page, 'txn-bank', '1s');
-  await button(page, 'Client').click();
-  await button(page, 'Make a transfer').click();
+  await button(page, say.story.stage.client).click();
+  await button(page, say.story.verbs.names.transfer).click();
   await pause(page);
   await seek(page, 2.5);
   await expect(sentence(page)).toContainText(/committed/);
   await act(page, 'addStore az=az-1');
-  await button(page, 'Let PD balance').click();
-  await expect(sentence(page)).toContainText('let PD balance');
+  await button(page, say.balance.offer).click();
+  await expect(sentence(page)).toContainText(say.balance.did);
 });

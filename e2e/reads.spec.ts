@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, inspector, open, openAt, openTool, seek, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 const pill = (page: Page, id: string) => page.locator(`.stage [data-ref="process:reader-${id}"]`);
 
@@ -14,7 +15,7 @@ test('a reader is changed with the mouse, and its bill follows', async ({ page }
   await expect(page.getByRole('menuitem', { name: /Reader leader: from the leader/ })).toHaveCount(0);
   await page.getByRole('menuitem', { name: 'Reader leader: from the nearest' }).click();
   await expect(pill(page, 'leader')).toHaveAccessibleName(/: From the nearest,/);
-  await expect(pill(page, 'leader')).toContainText('nearest');
+  await expect(pill(page, 'leader')).toContainText(say.reads.short['closest-replicas']);
   await seek(page, '9s');
   await expect(bill).toContainText('$0.');
 });
@@ -25,13 +26,13 @@ test('readers in a zone that is cut off say so, and have no figures, until it is
   await openAt(page, 'reads-three-ways', '6s');
   const cut = page.locator('[data-verb="cut"]');
   await cut.click();
-  await expect(cut).toContainText('Reconnect');
+  await expect(cut).toContainText(say.story.verbs.names.reconnect);
   await seek(page, '7.5s');
-  await expect(pill(page, 'nearest')).toContainText('no response');
+  await expect(pill(page, 'nearest')).toContainText(say.reads.state.silent);
   await expect(pill(page, 'stale')).toContainText(/\d\/s/);
   await expect(page.locator('.reads-bill')).toHaveText(['–', '–', /per month/]);
   await cut.click();
-  await expect(cut).toContainText('Isolate');
+  await expect(cut).toContainText(say.story.verbs.names.cut);
   await seek(page, '9.9s');
   await expect(pill(page, 'nearest')).toContainText(/\d\/s/);
 });
@@ -42,7 +43,7 @@ test('the lock that holds a safe ts is marked in its cell, and named by the insp
     page.getByRole('button', { name: /^prewritten lock of .* on account 1, store 2/ }),
   ).toBeVisible();
   await page.locator('.stage [data-ref="peer:2@3"]').click();
-  await openTool(page, 'Log');
+  await openTool(page, say.dock.tools.log);
   await expect(inspector(page)).toContainText(/lock on “t1_r1”/);
 });
 
@@ -56,7 +57,7 @@ test('with a changefeed too, a click on a capture or a reader says which tide is
   await page.evaluate((doc) => window.raftide.load(doc), { v: 1, id: 'mine', cluster, workload });
   await seek(page, '3s');
   await expect(pill(page, 'stale')).toBeVisible();
-  const writeChart = page.getByRole('button', { name: 'Write latency' });
+  const writeChart = page.getByRole('button', { name: say.story.chart.latency });
   await expect(writeChart).toHaveCount(0);
   await page.locator('.stage-capture').first().click();
   await expect(writeChart).toBeVisible();

@@ -13,6 +13,7 @@ import {
   TOOL_NAMES,
   typeIntoPalette,
 } from './helpers.ts';
+import { say } from './strings.ts';
 
 test('a pasted cluster obeys its real ids, and no screen or tool shows another', async ({ page }) => {
   page.setDefaultTimeout(30_000);
@@ -30,7 +31,7 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).first().click();
 
   await open(page, '');
-  await chooseInMenu(page, 'Your cluster');
+  await chooseInMenu(page, say.header.inspect);
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
   await page.getByRole('textbox').first().press('ControlOrMeta+v');
   await press('Run this cluster');
@@ -50,13 +51,13 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
   const dead = (await frameOf(page)).stores.filter(({ health }) => health === 'down');
   expect(dead.map(({ id }) => id)).toEqual(stores.slice(1, 3));
 
-  for (const view of ['Overview', 'Cluster']) {
+  for (const view of [say.story.stage.board, say.story.stage.plain]) {
     await press(view);
     await expectOnlyRealIds(view);
   }
   for (const ref of [`store:${stores[0]}`, `region:${regions[0]}`, `peer:${regions[0]}@${stores[0]}`]) {
     await page.evaluate((each) => window.raftide.select(each), ref);
-    await openTool(page, 'Inspector');
+    await openTool(page, say.dock.tools.inspector);
     await expectOnlyRealIds(ref);
   }
   await page.evaluate(() => window.raftide.select(null));
@@ -76,21 +77,21 @@ test('a pasted cluster obeys its real ids, and no screen or tool shows another',
 
   await press('Share');
   await expect(page.getByRole('dialog')).toBeVisible();
-  await expectOnlyRealIds('Share');
+  await expectOnlyRealIds(say.header.share);
   await page.keyboard.press('Escape');
-  await chooseInMenu(page, 'Edit');
-  await expect(page.getByRole('button', { name: 'Open in Topologies' })).toBeVisible();
+  await chooseInMenu(page, say.header.edit);
+  await expect(page.getByRole('button', { name: say.layouts.open })).toBeVisible();
   await expectOnlyRealIds('the builder');
   await press('Open in Topologies');
-  const cities = page.getByRole('dialog', { name: 'Where are the zones?' });
+  const cities = page.getByRole('dialog', { name: say.layouts.places.title });
   await expect(cities).toContainText('north');
-  await cities.getByRole('button', { name: 'Open in Topologies' }).click();
+  await cities.getByRole('button', { name: say.layouts.open }).click();
   await page
     .locator('[data-column="0"] [data-failure^="store:"]:not([data-waiting])')
     .first()
     .click({ timeout: 60_000 });
   await expect(page.locator('.layouts-detail')).toContainText(/The run kills store \d{4}\./);
-  await expectOnlyRealIds('Topologies');
+  await expectOnlyRealIds(say.header.layouts);
 });
 
 test('each screen shows a pasted store’s own replicas and leaders', async ({ page }) => {
@@ -102,21 +103,21 @@ test('each screen shows a pasted store’s own replicas and leaders', async ({ p
     leaders: i < regions.length ? 1 : 0,
   }));
   await open(page, '');
-  await chooseInMenu(page, 'Your cluster');
+  await chooseInMenu(page, say.header.inspect);
   await page.evaluate((copied) => navigator.clipboard.writeText(copied), text);
   await page.getByRole('textbox').first().press('ControlOrMeta+v');
-  await page.getByRole('button', { name: 'Run this cluster' }).click();
+  await page.getByRole('button', { name: say.paste.run }).click();
   await expect(page).toHaveTitle(/Imported from PD/);
   await pause(page);
   await seek(page, '2s');
   const named = (name: string | RegExp) => page.getByRole('button', { name });
   for (const { id, held } of pasted) await expect(named(`Store ${id}: ${held.length} replica`)).toBeVisible();
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByRole('button', { name: say.story.stage.plain, exact: true }).click();
   for (const { id, held, leaders } of pasted) {
     await expect(named(new RegExp(`^Region \\d+, store ${id}, `))).toHaveCount(held.length);
     await expect(named(new RegExp(`^Region \\d+, store ${id}, leader`))).toHaveCount(leaders);
   }
-  const inspector = await openTool(page, 'Inspector');
+  const inspector = await openTool(page, say.dock.tools.inspector);
   for (const { id, held, leaders } of pasted) {
     await page.evaluate((ref) => window.raftide.select(ref), `store:${id}`);
     await expect(inspector.getByRole('heading', { name: `Store ${id}` })).toBeVisible();
@@ -125,10 +126,10 @@ test('each screen shows a pasted store’s own replicas and leaders', async ({ p
     await expect(fact('peers')).toHaveText(`peers${held.length}`);
     await expect(fact('leaders')).toHaveText(`leaders${leaders}`);
   }
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   for (const { id, held, leaders } of pasted)
     await expect(servers.getByLabel(aria.store(id, 'up', leaders, held.length))).toBeVisible();
-  await chooseInMenu(page, 'Edit');
+  await chooseInMenu(page, say.header.edit);
   for (const { id, held, leaders } of pasted)
     await expect(
       page.locator('[data-view=builder] [data-kind=store]', { hasText: `store ${id}` }),

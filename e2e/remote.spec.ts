@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { expect, open, openAt, freshTest as test } from './helpers.ts';
 import { LEARNING_PATHS, quizQuestionAt } from '../src/scenario/library/path-runs.ts';
 import { expectStop } from './lessons.ts';
+import { say } from './strings.ts';
 
 const sentence = (page: Page) => page.evaluate(() => window.raftide.sentence());
 const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
@@ -30,7 +31,7 @@ test('in full screen PageDown plays to the next sentence and PageUp goes back, w
 
   // The transport hides while the pointer rests.
   await page.mouse.move(400, 300);
-  await page.getByRole('combobox', { name: 'Speed' }).focus();
+  await page.getByRole('combobox', { name: say.story.transport.speed }).focus();
   await page.keyboard.press('PageUp');
   await expect(page.locator('[data-caption]')).toHaveText(first);
 

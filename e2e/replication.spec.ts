@@ -1,17 +1,18 @@
 import type { Page } from '@playwright/test';
 import { expect, frameOf, inspector, leaderName, openAt, openTool, seek, test, thing } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** What all links between zones cost in a month, as their cards say. */
 async function billOf(page: Page): Promise<number> {
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   const cards = await servers.getByRole('button', { name: /^link / }).allTextContents();
   return cards.reduce((sum, card) => sum + Number(/\$([\d.,]+)/.exec(card)?.[1]?.replace(',', '') ?? 0), 0);
 }
 
 async function openDial(page: Page) {
-  const rules = await openTool(page, 'Rules');
-  await rules.getByRole('button', { name: 'Replication' }).click();
-  return { dial: rules.getByLabel('Cross-AZ replication'), effect: rules.getByRole('status') };
+  const rules = await openTool(page, say.dock.tools.rules);
+  await rules.getByRole('button', { name: say.rules.replicationArea }).click();
+  return { dial: rules.getByLabel(say.rules.replication.name), effect: rules.getByRole('status') };
 }
 
 test('who passes writes on is marked, and the links between zones say what they cost @full', async ({
@@ -36,23 +37,23 @@ test('the rules say what another way between zones saves', async ({ page }) => {
   const { dial, effect } = await openDial(page);
   const relays = async () => (await frameOf(page)).peers.filter(({ note }) => note === 'relaying');
   await expect(dial).toHaveValue('broadcast');
-  await expect(effect).toContainText('About 50% less cross-AZ traffic here.');
+  await expect(effect).toContainText(say.rules.replication.saved(50));
   expect(await relays()).not.toEqual([]);
   await dial.selectOption('leader');
-  await expect(effect).toHaveText('The leader sends entries directly to every replica, as in TiKV.');
+  await expect(effect).toHaveText(say.rules.replication.modes.leader);
   await seek(page, '2s');
   expect(await relays()).toEqual([]);
 
   // The What if? tab must describe the changed setting's effect before that variant has been run.
-  const variant = await openTool(page, 'Another setting or rule');
-  await variant.getByLabel('What changes in the variant').selectOption('replication');
-  await expect(variant).toContainText('one copy per zone: about 50% less cross-AZ traffic');
+  const variant = await openTool(page, say.dock.tools.variant);
+  await variant.getByLabel(say.compare.what).selectOption('replication');
+  await expect(variant).toContainText(say.compare.replication.broadcast(50));
 
   await page.goto('about:blank');
   await openAt(page, 'first-light', '1s');
   await openDial(page);
   await dial.selectOption('broadcast');
-  await expect(effect).toContainText('No savings here, since no zone receives a write twice.');
+  await expect(effect).toContainText(say.rules.replication.saved(0));
 });
 
 test('the inspector says from whom each replica gets its entries, and why @full', async ({ page }) => {

@@ -1,14 +1,15 @@
 import { expect, frameOf, linkOf, open, openAt, openTool, test, until } from './helpers.ts';
+import { ANY_NUMBER, containing, say } from './strings.ts';
 
 test('a rule switched off on the page is caught by the check that guards it, and the link carries it @full', async ({
   page,
   context,
 }) => {
   await openAt(page, 'first-light', '1s');
-  await openTool(page, 'Rules');
-  await page.getByRole('searchbox', { name: 'Find a rule' }).fill('R-SORT');
+  await openTool(page, say.dock.tools.rules);
+  await page.getByRole('searchbox', { name: say.rules.filter }).fill('R-SORT');
   await page.getByRole('switch', { name: 'R-SORT', exact: true }).click();
-  await expect(page.getByRole('button', { name: /1 disabled/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: containing(say.header.rulesOff(1)) })).toBeVisible();
 
   const violated = await until(
     page,
@@ -20,8 +21,8 @@ test('a rule switched off on the page is caught by the check that guards it, and
   const broken = violated.checks.filter((check) => check.violations > 0).map((check) => check.id);
   expect(broken).toContain('checkpoint-soundness');
   await expect(page.getByRole('tab', { name: 'Checks: Invariant violated' })).toBeVisible();
-  await page.getByRole('tab', { name: 'Checks' }).click();
-  await expect(page.getByRole('tabpanel')).toContainText(/violated \d+ ×/);
+  await page.getByRole('tab', { name: say.dock.tools.checks }).click();
+  await expect(page.getByRole('tabpanel')).toContainText(containing(say.checks.violated(String(ANY_NUMBER))));
 
   const link = await linkOf(page);
   const other = await context.newPage();

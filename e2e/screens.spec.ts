@@ -18,6 +18,7 @@ import {
 import { showPixels } from './cheap-page.ts';
 import { lacksFfmpeg } from './ffmpeg.ts';
 import { expectStop, goButton } from './lessons.ts';
+import { say, startingWith } from './strings.ts';
 
 /** A state of the page: the link from which its sender starts, what they do there, and a selector of what they then see. */
 type Sent = readonly [name: string, link: string, reach: (page: Page) => Promise<unknown>, shows: string];
@@ -27,7 +28,7 @@ const toStop = (stop: number) => (page: Page) =>
   goButton(page)
     .click()
     .then(() => expectStop(page, stop));
-const explore = click('Show everything');
+const explore = click(say.lesson.everything);
 const [SORTER, PAIR] = ['[data-picture=sorter]', '[data-side=broken]'];
 
 /** A new kind of screen needs its rows here, or the reason why it has none. */
@@ -63,7 +64,7 @@ const SCREENS: Record<Screen['kind'], readonly Sent[] | string> = {
     [
       'a question @full',
       '#/design/basics/3',
-      (page) => expectStop(page, 1).then(() => click('Continue')(page)),
+      (page) => expectStop(page, 1).then(() => click(say.lesson.go)(page)),
       '[data-question]',
     ],
   ],
@@ -105,12 +106,12 @@ for (const [name, link, reach, shows] of KINDS.flat())
     await page.reload();
     expect(await seen(page, shows)).toEqual(sent);
 
-    const share = page.getByRole('button', { name: /^Share/ });
+    const share = page.getByRole('button', { name: startingWith(say.header.share) });
     if (!(await share.isVisible())) await openMenu(page);
     await share.click();
-    const field = page.getByRole('textbox', { name: 'Link', exact: true });
+    const field = page.getByRole('textbox', { name: say.sharing.link, exact: true });
     await expect.poll(() => field.inputValue().then(withoutDocument)).toBe(withoutDocument(copied));
-    const svg = (await save(page, 'Save Scenario as SVG')).toString();
+    const svg = (await save(page, say.sharing.save(say.story.screen, 'SVG'))).toString();
     expect(svg).toContain('>Simulated · ');
     expect(svg.replaceAll(/<[^>]*>|&\w+;|\W/g, '')).toContain(sent.sentence.replaceAll(/\W/g, ''));
 

@@ -1,6 +1,7 @@
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { linkWithPayload } from '../src/scenario/testing.ts';
 import { act, expect, open, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
 const SAVED = {
@@ -23,7 +24,7 @@ test('a saved run loses its secret with a warning, and no new one gets in', asyn
   const edited = await page.evaluate((text) => window.raftide.edit(0, { at: 5, action: text }), action);
   expect(edited.ok).toBe(false);
 
-  await warning.getByRole('button', { name: 'Close' }).click();
+  await warning.getByRole('button', { name: say.errors.close }).click();
   expect(await page.evaluate((scenario) => window.raftide.load(scenario), SAVED)).toHaveProperty('ok', true);
   await expect(warning).toContainText('was removed from commands[0].sink');
   expect(JSON.stringify(await page.evaluate(() => window.raftide.commands()))).not.toContain('hunter2');

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { act, expect, openAt, openTool, pause, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** Locates an action's form. These tests find a setting by search, and change it in the running cluster with that form. */
 
@@ -40,7 +41,7 @@ test('the palette finds a setting by its real name, and the form shows the value
   await name.selectOption('cdc.sink-memory-quota');
   await expect(value).toHaveValue('512MiB');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Undo', exact: true }).first().click();
+  await page.getByRole('button', { name: say.timeline.undo, exact: true }).first().click();
   await expect.poll(async () => (await commands(page)).join()).not.toContain('storeConfig');
 
   await act(page, 'pdConfig name=store-limit value=77');
@@ -63,9 +64,9 @@ test('the table of timers shows the value in force', async ({ page }) => {
 
 test('What if? finds a setting by its real name, and starts from its value', async ({ page }) => {
   await openAt(page, 'a-store-dies', '1s');
-  const variant = await openTool(page, 'Another setting or rule');
-  await variant.getByLabel('What changes in the variant').selectOption('set');
-  const input = variant.getByRole('combobox', { name: 'Setting' });
+  const variant = await openTool(page, say.dock.tools.variant);
+  await variant.getByLabel(say.compare.what).selectOption('set');
+  const input = variant.getByRole('combobox', { name: say.compare.value.set });
   await input.fill('min-ts-interval');
   await variant.getByRole('option', { name: /cdc\.min-ts-interval/ }).click();
   await expect(input).toHaveValue('config.cdc.minTsIntervalUs=200ms');

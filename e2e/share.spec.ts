@@ -2,26 +2,27 @@ import { readFileSync } from 'node:fs';
 import { axeOn } from './axe.ts';
 import { expect, freshTest, momentOf, open, openAt, openTool, test } from './helpers.ts';
 import { showPixels } from './cheap-page.ts';
+import { say, titleOf } from './strings.ts';
 
 async function openSheet(page: import('@playwright/test').Page) {
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog', { name: 'Share' })).toBeVisible();
+  await page.getByRole('button', { name: say.header.share, exact: true }).click();
+  await expect(page.getByRole('dialog', { name: say.sharing.title })).toBeVisible();
 }
 
 test('pictures of the story and of the open tool are saved, as PNG and as SVG', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
-  await openTool(page, 'Messages');
+  await openTool(page, say.dock.tools.messages);
   await openSheet(page);
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html ?? ''}`)).toEqual([]);
   for (const [pane, format, magic] of [
-    ['Scenario', 'PNG', '\x89PNG'],
-    ['Scenario', 'SVG', '<svg'],
-    ['Tools', 'PNG', '\x89PNG'],
-    ['Tools', 'SVG', '<svg'],
+    [say.story.screen, 'PNG', '\x89PNG'],
+    [say.story.screen, 'SVG', '<svg'],
+    [say.dock.title, 'PNG', '\x89PNG'],
+    [say.dock.title, 'SVG', '<svg'],
   ] as const) {
     const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: `Save ${pane} as ${format}` }).click();
+    await page.getByRole('button', { name: say.sharing.save(pane, format) }).click();
     const file = readFileSync(await (await saving).path(), 'latin1');
     expect(file.startsWith(magic)).toBe(true);
     expect(file.length).toBeGreaterThan(10_000);
@@ -31,11 +32,13 @@ test('pictures of the story and of the open tool are saved, as PNG and as SVG', 
 
 test('a picture of a tool has every line of a text area', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
-  const script = await openTool(page, 'Script');
-  await script.getByRole('textbox', { name: 'New caption' }).fill('The first line.\nThe second line.');
+  const script = await openTool(page, say.dock.tools.script);
+  await script
+    .getByRole('textbox', { name: say.author.newCaption })
+    .fill('The first line.\nThe second line.');
   await openSheet(page);
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save Tools as SVG' }).click();
+  await page.getByRole('button', { name: say.sharing.save(say.dock.title, 'SVG') }).click();
   const svg = readFileSync(await (await saving).path(), 'utf8');
   const [first = 0, second = 0] = ['first', 'second'].map((nth) =>
     Number(new RegExp(` y="([\\d.]+)"[^>]*>The ${nth} line`).exec(svg)?.[1]),
@@ -78,7 +81,7 @@ test('the trace is saved for other tools', async ({ page }) => {
     ['JSONL', /^\{"n":0,/],
   ] as const) {
     const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: `Save Trace as ${name}` }).click();
+    await page.getByRole('button', { name: say.sharing.save(say.sharing.trace, name) }).click();
     const text = readFileSync(await (await saving).path(), 'utf8');
     expect(text).toMatch(first);
     expect(text.split('\n').length).toBeGreaterThan(500);
@@ -88,14 +91,14 @@ test('the trace is saved for other tools', async ({ page }) => {
 test('a stretch of the run is saved as a WebM film @full', async ({ page }) => {
   await openAt(page, 'first-light', '3s');
   const { fingerprint } = await momentOf(page);
-  await openTool(page, 'Heatmap');
+  await openTool(page, say.dock.tools.heat);
   await openSheet(page);
-  await page.getByLabel('from', { exact: true }).fill('2.9s');
-  await page.getByLabel('to', { exact: true }).fill('3.0s');
+  await page.getByLabel(say.sharing.from, { exact: true }).fill('2.9s');
+  await page.getByLabel(say.sharing.to, { exact: true }).fill('3.0s');
   await expect(page.getByText('6 frames')).toBeVisible();
   const saving = page.waitForEvent('download', { timeout: 60_000 });
   await showPixels(page);
-  await page.getByRole('button', { name: 'Record' }).click();
+  await page.getByRole('button', { name: say.sharing.record }).click();
   const film = readFileSync(await (await saving).path());
   // EBML, the container of WebM.
   expect(film.subarray(0, 4).toString('hex')).toBe('1a45dfa3');
@@ -113,7 +116,7 @@ test('the document is saved and opened again as the same run; a wrong file is sa
   const { fingerprint } = await momentOf(page);
   await openSheet(page);
   const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save as file' }).click();
+  await page.getByRole('button', { name: say.sharing.saveDocument }).click();
   const path = await (await saving).path();
   await page.keyboard.press('Escape');
   await open(page, '#/rawkv-case-1');
@@ -121,7 +124,7 @@ test('the document is saved and opened again as the same run; a wrong file is sa
   await page
     .locator('input[type=file]')
     .setInputFiles({ name: 'mine.json', mimeType: 'application/json', buffer: readFileSync(path) });
-  await expect(page.getByRole('heading', { name: 'First light' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: titleOf('first-light') })).toBeVisible();
   await page.evaluate(async () => {
     await window.raftide.pause();
     await window.raftide.seek('2s');
@@ -188,7 +191,7 @@ freshTest(
     expect(await inside.locator('html').evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
     await expect(inside.locator('[data-view=spacetime]')).toBeVisible();
     await expect(inside.locator('[data-view=timeline]').getByRole('slider')).toHaveValue('2500');
-    await expect(inside.getByRole('button', { name: 'Copy link' })).toHaveCount(0);
+    await expect(inside.getByRole('button', { name: say.header.copyLink })).toHaveCount(0);
     await expect(inside.locator('html')).toHaveAttribute('data-theme', 'dark');
   },
 );

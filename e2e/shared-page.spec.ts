@@ -1,4 +1,5 @@
 import { act, expect, frameOf, open, openTool, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 // The second test must get the page of the first.
 test.describe.configure({ mode: 'default' });
@@ -17,7 +18,7 @@ for (const turn of ['first', 'second'])
     await expect(page.getByRole('tabpanel')).toHaveCount(0);
     expect(await page.evaluate(() => [innerWidth, localStorage.length])).toEqual([1440, 0]);
     expect((await frameOf(page)).stores.filter(({ health }) => health !== 'up')).toEqual([]);
-    const filter = (await openTool(page, 'Log')).getByRole('searchbox');
+    const filter = (await openTool(page, say.dock.tools.log)).getByRole('searchbox');
     await expect(filter).toHaveValue('');
 
     await filter.fill('elected');

@@ -11,6 +11,7 @@ import { readAddress, runAddress, writeAddress } from '../src/scenario/link/addr
 import { embedSnippet } from '../src/ui/share/embed-snippet.ts';
 import { fileServer } from './file-server.ts';
 import { act, copiedBy, copyLink, expect, freshTest, momentOf, open, seek } from './helpers.ts';
+import { say } from './strings.ts';
 
 /** A site under a subpath, with its service worker on. It begins with this build, and gets a later one whose runs and words differ. */
 
@@ -76,7 +77,7 @@ test.use({ serviceWorkers: 'allow' });
 test.describe.configure({ mode: 'default' });
 
 const sentence = (page: Page | FrameLocator) => page.locator('[data-caption]');
-const onward = (page: Page | FrameLocator) => page.getByRole('button', { name: `Open in ${NEXT}` });
+const onward = (page: Page | FrameLocator) => page.getByRole('button', { name: say.link.openIn(NEXT) });
 const note = (page: Page) => page.getByRole('status').filter({ hasText: 'This link was made with' });
 const versionOf = (page: Page) => page.evaluate(() => window.raftide.version);
 const isControlled = (page: Page) => page.waitForFunction(() => navigator.serviceWorker.controller !== null);
@@ -125,7 +126,7 @@ test('a link shows its sender’s run after a deploy, and leads to the newest re
   await expect(sentence(page)).toContainText('You shot down store 2');
   await expect(note(page)).toContainText(`Raftide ${RELEASE_NAME}. In ${NEXT} the run differs from about`);
   await note(page)
-    .getByRole('link', { name: `Open in ${RELEASE_NAME}` })
+    .getByRole('link', { name: say.link.openIn(RELEASE_NAME) })
     .click();
   await expect(sentence(page)).toHaveText(sent.words);
   const scopes = await page.evaluate(async () =>
@@ -184,10 +185,8 @@ test('a tab that is open across a deploy keeps its run, also when it is reloaded
   await updateWorker(page);
   // The site has the tab's files, even if the browser drops its copies.
   await page.evaluate(async () => Promise.all((await caches.keys()).map((name) => caches.delete(name))));
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText(
-    `A link replays the run exactly in this release, ${RELEASE_NAME}.`,
-  );
+  await page.getByRole('button', { name: say.header.share, exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText(say.sharing.intro(RELEASE_NAME));
   expect(await momentOf(page)).toEqual(sent.moment);
   await page.reload({ waitUntil: 'commit' });
   await expect(onward(page)).toBeVisible();
@@ -208,10 +207,8 @@ test('where a deploy replaces all files, an open tab keeps its own, and is told 
   await isControlled(page);
   replaceWith(nextBuild);
   await updateWorker(page);
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
-  await expect(page.getByRole('dialog')).toContainText(
-    `A link replays the run exactly in this release, ${RELEASE_NAME}.`,
-  );
+  await page.getByRole('button', { name: say.header.share, exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText(say.sharing.intro(RELEASE_NAME));
   expect(await page.evaluate(async () => (await navigator.serviceWorker.ready).waiting?.state)).toBe(
     'installed',
   );
@@ -227,7 +224,7 @@ test('a link chooses only among the listed releases @full', async ({ page, site 
     await open(page, `${site.root}#/first-light?t=0.1s&r=${bad}`);
     await page
       .getByRole('alert')
-      .filter({ hasText: 'cannot read parts of the link: r.' })
+      .filter({ hasText: say.errors.ignored('r') })
       .getByRole('button')
       .click();
     await expect(note(page)).toHaveCount(0);

@@ -1,4 +1,5 @@
 import { expect, open, test, thing } from './helpers.ts';
+import { say } from './strings.ts';
 
 test('the verbs stay on screen in a low window', async ({ page }) => {
   await open(page, '#/a-store-dies?t=2s&look=story');
@@ -19,7 +20,7 @@ test('on a phone on its side a tool opens with the whole height, and the stage c
   await expect(page.locator('.stage')).toBeHidden();
   for (const part of ['[data-caption]', '.story-play', '.dock-tool'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: 'Use the full height' }).click();
+  await page.getByRole('button', { name: say.dock.tall }).click();
   await expect(page.locator('.stage')).toBeVisible();
 });
 

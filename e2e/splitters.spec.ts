@@ -1,9 +1,10 @@
 import type { Page } from '@playwright/test';
 import { copyLink, expect, openAt, test, typeIntoPalette } from './helpers.ts';
+import { say } from './strings.ts';
 
 const heightOf = async (page: Page, part: string): Promise<number> =>
   (await page.locator(part).boundingBox())?.height ?? 0;
-const splitter = (page: Page) => page.getByRole('separator', { name: 'Height of the tools' });
+const splitter = (page: Page) => page.getByRole('separator', { name: say.dock.height });
 
 test('the dock is resized by pointer and by keys, within bounds, and stays so after a reload @full', async ({
   page,
@@ -33,13 +34,15 @@ test('the dock is resized by pointer and by keys, within bounds, and stays so af
   await page.keyboard.press('ArrowUp');
   await expect(edge).toHaveAttribute('aria-valuenow', String(most));
   await expect(page.locator('[data-caption]')).toBeInViewport({ ratio: 0.999 });
-  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeInViewport({ ratio: 0.999 });
+  await expect(page.getByRole('button', { name: say.timeline.play, exact: true })).toBeInViewport({
+    ratio: 0.999,
+  });
 
   await page.reload();
   await expect(copyLink(page)).toBeEnabled();
   await expect.poll(dock).toBe(most);
 
-  await typeIntoPalette(page, 'Reset the height of the tools panel');
+  await typeIntoPalette(page, say.dock.resetHeight);
   await expect.poll(dock).toBe(before);
 });
 

@@ -1,6 +1,7 @@
 import { partOf } from '../tests/matrix.ts';
 import { expect, open, pause, seek, freshTest } from './helpers.ts';
 import { badLabels } from './labels.ts';
+import { say, startingWith } from './strings.ts';
 
 const caption = '[data-caption]';
 
@@ -22,7 +23,9 @@ for (const [name, width, height, letters] of partOf([
       await expect.poll(size).toBeGreaterThan(letters);
       await expect(page.locator('.story-play')).toBeHidden();
       await expect(page.getByRole('tablist')).toBeHidden();
-      await expect(page.getByRole('button', { name: /^Shortened/ })).toBeVisible();
+      await expect(
+        page.getByRole('button', { name: startingWith(say.timers.names.watchable) }),
+      ).toBeVisible();
       await page.keyboard.press('ArrowRight');
       await expect(page.locator(caption)).toContainText('needs two of three votes');
       await page.keyboard.press('ArrowRight');
@@ -40,7 +43,7 @@ freshTest('a vote plays in slow motion, and then time goes on as before @full', 
   await open(page, '#/a-store-dies');
   await pause(page);
   await seek(page, '4.65s');
-  const speed = page.getByRole('combobox', { name: 'Speed' }).locator(':checked');
+  const speed = page.getByRole('combobox', { name: say.story.transport.speed }).locator(':checked');
   const current = page.locator('[aria-current=step]');
   // Polling could miss a state that lasts a second, so the page notes each one.
   await page.evaluate(() => {
@@ -48,8 +51,8 @@ freshTest('a vote plays in slow motion, and then time goes on as before @full', 
     new MutationObserver(note).observe(document.body, { subtree: true, characterData: true });
     return window.raftide.play();
   });
-  await expect(current).toContainText('caught up', { timeout: 40_000 });
-  await expect(speed).toHaveText('¼ speed');
+  await expect(current).toContainText(say.story.steps.caughtUp, { timeout: 40_000 });
+  await expect(speed).toHaveText(say.story.transport.at(0.25));
   const seen = await page.evaluate(() => performance.getEntriesByType('mark').map(({ name }) => name));
   expect(seen).toContainEqual(expect.stringMatching(/^1\/\d{3} speed$/));
 });

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { expect, open, openMenu, painted, pause, seek, freshTest as test, save } from './helpers.ts';
 import { badLabels, fetched } from './labels.ts';
+import { ANY_TEXT, containing, forkEn, say, startingWith, youKilled } from './strings.ts';
 
 test.use({ hasPixels: true });
 
@@ -27,16 +28,16 @@ async function watchCopies(page: Page): Promise<() => Promise<string[]>> {
 }
 
 /** How far the saved PNG is from a screenshot within `part`: the largest difference in the mean green (0 to 255) of an 8 px square. */
-async function differenceOf(page: Page, pane: 'Scenario' | 'Tools', part: string): Promise<number> {
+async function differenceOf(page: Page, pane: string, part: string): Promise<number> {
   await expect(page.locator(part)).toBeVisible();
   await fetched(page);
   await painted(page);
-  const view = pane === 'Tools' ? '[data-view=details]' : '[data-view=story], [data-view=breaking]';
+  const view = pane === say.dock.title ? '[data-view=details]' : '[data-view=story], [data-view=breaking]';
   const screen = await page.screenshot();
-  const share = page.getByRole('button', { name: /^Share/ });
+  const share = page.getByRole('button', { name: startingWith(say.header.share) });
   if (!(await share.isVisible())) await openMenu(page);
   await share.click();
-  const png = await save(page, `Save ${pane} as PNG`);
+  const png = await save(page, say.sharing.save(pane, 'PNG'));
   return page.locator(part).evaluate(
     async (element, given) => {
       const box = element.getBoundingClientRect();
@@ -65,10 +66,10 @@ async function differenceOf(page: Page, pane: 'Scenario' | 'Tools', part: string
 }
 
 for (const [name, link, pane, part] of [
-  ['an election', '#/a-store-dies?t=4.4s&tool=log', 'Scenario', '.story-body'],
-  ['transactions @full', '#/txn-bank?t=4.5s', 'Scenario', '.story-body'],
-  ['a lesson @full', '#/design/basics/1?stop=4', 'Scenario', '.write-scene'],
-  ['a scrolled log @full', '#/a-store-dies?t=8s&tool=log', 'Tools', '[role=log]'],
+  ['an election', '#/a-store-dies?t=4.4s&tool=log', say.story.screen, '.story-body'],
+  ['transactions @full', '#/txn-bank?t=4.5s', say.story.screen, '.story-body'],
+  ['a lesson @full', '#/design/basics/1?stop=4', say.story.screen, '.write-scene'],
+  ['a scrolled log @full', '#/a-store-dies?t=8s&tool=log', say.dock.title, '[role=log]'],
 ] as const)
   test(`a PNG looks like the screen of ${name}`, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -79,7 +80,7 @@ for (const [name, link, pane, part] of [
 
 test('a picture of the story has its sentence and steps, but no verbs @full', async ({ page }) => {
   await open(page, '#/a-store-dies?t=10s&look=story');
-  await page.getByRole('button', { name: /^Split/ }).click();
+  await page.getByRole('button', { name: startingWith(say.story.verbs.names.split) }).click();
   await page.evaluate(() => window.raftide.idle());
   await pause(page);
   await seek(page, '12s');
@@ -87,37 +88,39 @@ test('a picture of the story has its sentence and steps, but no verbs @full', as
   const sentences = await page.locator(SENTENCE).allTextContents();
   expect(sentences.length).toBeGreaterThan(3);
   const copied = await watchCopies(page);
-  await page.getByRole('button', { name: /^Share/ }).click();
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
 
-  expect((await save(page, 'Save Scenario as PNG')).subarray(1, 4).toString()).toBe('PNG');
+  expect((await save(page, say.sharing.save(say.story.screen, 'PNG'))).subarray(1, 4).toString()).toBe('PNG');
   const [written] = await copied();
   for (const words of [...sentences, 'AZ 1']) expect(written).toContain(squeezed(words));
-  expect(written).not.toContain(squeezed('Kill capture'));
+  expect(written).not.toContain(squeezed(say.story.verbs.names.kill));
 });
 
 for (const [screen, link, key, parts] of [
   ['a curve', '#/fr-vs-leader?vary', null, '.trade-off-mark, .trade-off th button'],
-  ['Now break it', '#/ack-before-disk?t=1s', 'b', '.receipt, .breaking-verdict'],
-  ['Why it broke', '#/stale-leader?t=1s', 'b', '.fork-card, .fork-harm, .fork-saved'],
+  [say.breaking.offer, '#/ack-before-disk?t=1s', 'b', '.receipt, .breaking-verdict'],
+  [forkEn.title, '#/stale-leader?t=1s', 'b', '.fork-card, .fork-harm, .fork-saved'],
 ] as const)
   test(`a picture of ${screen} has its labels, and no film is offered @full`, async ({ page }) => {
     await open(page, link);
     if (key !== null) await page.keyboard.press(key);
     await expect(page.locator(parts).first()).toBeVisible();
     const copied = await watchCopies(page);
-    await page.getByRole('button', { name: /^Share/ }).click();
-    await save(page, 'Save Scenario as PNG');
+    await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+    await save(page, say.sharing.save(say.story.screen, 'PNG'));
     const [written] = await copied();
     for (const words of await page.locator(parts).allInnerTexts()) expect(written).toContain(squeezed(words));
-    expect((await save(page, 'Save Scenario as SVG')).toString()).toContain('>Simulated · ');
-    await expect(page.getByRole('button', { name: 'Record' })).toHaveCount(0);
+    expect((await save(page, say.sharing.save(say.story.screen, 'SVG'))).toString()).toContain(
+      '>Simulated · ',
+    );
+    await expect(page.getByRole('button', { name: say.sharing.record })).toHaveCount(0);
   });
 
 test('an SVG keeps a log’s commit lines, and the hatching of a dead store @full', async ({ page }) => {
   await open(page, '#/a-store-dies?t=4s&log=6');
   await expect(page.locator('.log-entries [data-commit]')).toHaveCount(3);
-  await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Scenario as SVG')).toString();
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+  const svg = (await save(page, say.sharing.save(say.story.screen, 'SVG'))).toString();
   expect(svg.match(/<rect [^>]* width="2\.5"/g)).toHaveLength(3);
   expect(svg).toContain('fill="url(#hatching-');
   expect(svg).not.toContain('"NaN"');
@@ -126,8 +129,8 @@ test('an SVG keeps a log’s commit lines, and the hatching of a dead store @ful
 test('a picture shows the scope that each cluster has @full', async ({ page }) => {
   await open(page, '#/ckpt-global-vs-partial?t=2.99s');
   await expect(page.locator('.streams-head > label select')).toHaveCount(2);
-  await page.getByRole('button', { name: /^Share/ }).click();
-  const svg = (await save(page, 'Save Scenario as SVG')).toString();
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+  const svg = (await save(page, say.sharing.save(say.story.screen, 'SVG'))).toString();
   expect(svg.replaceAll(/<[^>]*>/g, ' ').match(/(?<=scope +)\w+/g)).toEqual(['global', 'view']);
 });
 
@@ -148,7 +151,7 @@ test('each picture of a film tells its own moment, also when the engine answers 
     };
   });
   await open(page, '#/a-store-dies?t=1s&look=story');
-  await page.getByRole('combobox', { name: 'Speed' }).selectOption('5');
+  await page.getByRole('combobox', { name: say.story.transport.speed }).selectOption('5');
   const sentences: string[][] = [];
   for (const at of ['3.5s', '4s', '4.5s', '5s', '5.5s', '6s', '6.5s']) {
     await seek(page, at);
@@ -176,10 +179,10 @@ test('each picture of a film tells its own moment, also when the engine answers 
     };
     return counts;
   });
-  await page.getByRole('button', { name: /^Share/ }).click();
-  await page.getByLabel('from', { exact: true }).fill('3.5s');
-  await page.getByLabel('to', { exact: true }).fill('6.5s');
-  expect((await save(page, 'Record')).includes('webm')).toBe(true);
+  await page.getByRole('button', { name: startingWith(say.header.share) }).click();
+  await page.getByLabel(say.sharing.from, { exact: true }).fill('3.5s');
+  await page.getByLabel(say.sharing.to, { exact: true }).fill('6.5s');
+  expect((await save(page, say.sharing.record)).includes('webm')).toBe(true);
   const frames = await copied();
   expect(frames).toHaveLength(sentences.length);
   for (const [i, texts] of sentences.entries())
@@ -190,15 +193,22 @@ test('each picture of a film tells its own moment, also when the engine answers 
 test('an embedded story fits its frame and answers a verb', async ({ page }) => {
   await page.setViewportSize({ width: 900, height: 600 });
   await page.goto('./?embed=v1&view=story#/a-store-dies?t=10s');
-  await expect(page.locator('[data-caption]')).toContainText('Your turn');
-  await expect(page.getByText('Simulated', { exact: true })).toBeVisible();
-  await page.getByRole('button', { name: /^Kill capture/ }).click();
-  await expect(page.locator('[data-caption]')).toContainText('You killed');
+  await expect(page.locator('[data-caption]')).toContainText(say.lesson.yourTurn);
+  await expect(page.getByText(say.sharing.simulated, { exact: true })).toBeVisible();
+  await page.getByRole('button', { name: startingWith(say.story.verbs.names.kill) }).click();
+  await expect(page.locator('[data-caption]')).toContainText(containing(youKilled(ANY_TEXT)));
   await pause(page);
   await seek(page, '18s');
   await expect(page.locator('[data-caption]')).toContainText('behind');
   await page.screenshot({ path: test.info().outputPath('embed.png') });
-  for (const verb of [/^Split/, /^Merge/, /^Transfer leader/, /^Kill capture/, /^HLC/, 'Undo'])
+  for (const verb of [
+    startingWith(say.story.verbs.names.split),
+    /^Merge/,
+    startingWith(say.story.verbs.names.move),
+    startingWith(say.story.verbs.names.kill),
+    /^HLC/,
+    say.timeline.undo,
+  ])
     await expect(page.getByRole('button', { name: verb })).toBeInViewport({ ratio: 1 });
   expect(await badLabels(page)).toEqual([]);
 });

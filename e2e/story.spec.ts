@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, freshTest, open, openMenu, pause, seek, test, upstream } from './helpers.ts';
+import { say, startingWith, youKilled } from './strings.ts';
 
 const caption = (page: Page) => page.locator('[data-caption]');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -66,9 +67,9 @@ test('each verb is answered with its steps and a measured sentence @full', async
     await clickAndSeek(page, verb, '13.6s');
     await expect(caption(page)).toHaveText(sentence);
     await expect(button(page, steps)).toBeVisible();
-    await expect(page.getByRole('columnheader', { name: 'without' })).toBeVisible();
-    await button(page, 'Undo').click();
-    await expect(caption(page)).toContainText('Your turn');
+    await expect(page.getByRole('columnheader', { name: say.story.table.without })).toBeVisible();
+    await button(page, say.timeline.undo).click();
+    await expect(caption(page)).toContainText(say.lesson.yourTurn);
     await seek(page, '10s');
   }
 });
@@ -76,23 +77,24 @@ test('each verb is answered with its steps and a measured sentence @full', async
 test('a click ends the script, and Undo takes quick clicks back one by one', async ({ page }) => {
   await openFirst(page, '3s');
   const script = await page.evaluate(() => window.raftide.commands());
-  await clickAndSeek(page, /^Kill capture/, '3.3s');
+  await clickAndSeek(page, startingWith(say.story.verbs.names.kill), '3.3s');
   await clickAndSeek(page, /^Split/, '8s');
   await expect(caption(page)).toContainText(/^You split Region 4/);
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(2);
   expect((await frameOf(page)).stores.map(({ health }) => health)).not.toContain('down');
   const offers = page.locator('.story-history');
-  await offers.getByRole('button', { name: 'Undo' }).click();
+  await offers.getByRole('button', { name: say.timeline.undo }).click();
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
-  await offers.getByRole('button', { name: 'Undo' }).click();
+  await offers.getByRole('button', { name: say.timeline.undo }).click();
   expect(await page.evaluate(() => window.raftide.commands())).toEqual(script);
-  await offers.getByRole('button', { name: 'Redo' }).click();
+  await offers.getByRole('button', { name: say.timeline.redo }).click();
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
 });
 
 test('clicks during slow motion all act, and the last gets the answer', async ({ page }) => {
   await openFirst(page, '10s');
-  for (const verb of [/^Transfer leader/, /^Split/, /^Merge/]) await button(page, verb).click();
+  for (const verb of [startingWith(say.story.verbs.names.move), /^Split/, /^Merge/])
+    await button(page, verb).click();
   await expect(caption(page)).toContainText(/^You merged Region 4 into 5\./);
   await pause(page);
   await seek(page, '13s');
@@ -131,10 +133,10 @@ test('a click chooses the target of the verbs, and a second one opens its menu',
   await expect(button(page, /^Split Region 2/)).toBeVisible();
   await button(page, /^store 2$/).click();
   await button(page, /^store 2$/).click();
-  await page.getByRole('menuitem', { name: /^Kill store 2/ }).click();
-  await expect(caption(page)).toContainText('You killed store 2.');
+  await page.getByRole('menuitem', { name: startingWith(say.offers.kill('store 2')) }).click();
+  await expect(caption(page)).toContainText(youKilled('store 2'));
   await button(page, 'restart store 2').click();
-  await expect(caption(page)).toContainText('restarted store 2');
+  await expect(caption(page)).toContainText(say.story.actions.restarted('store 2'));
 });
 
 test('the keyboard reaches the stage in one stop, and moves within it by arrows', async ({ page }) => {
@@ -166,9 +168,9 @@ test('the clocks can be switched to HLC, and a new leader then compares its own 
   await page.keyboard.press('Escape');
   await expect(page.locator('.stage-clock-kind').first()).toContainText('HLC');
   await expect(page.getByText('Each store runs its own clock, starting from PD’s time.')).toBeVisible();
-  await expect(caption(page)).toContainText('Your turn');
+  await expect(caption(page)).toContainText(say.lesson.yourTurn);
   expect((await frameOf(page)).at).toBe(10_000_000);
-  await clickAndSeek(page, /^Transfer leader/, '12s');
+  await clickAndSeek(page, startingWith(say.story.verbs.names.move), '12s');
   await expect(button(page, /^its HLC is past the Region’s max ts/)).toBeVisible();
 });
 
@@ -185,9 +187,11 @@ test('dragging the timeline seeks, and a step seeks to its moment', async ({ pag
 test('with reduced motion, Next takes the place of slow motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openFirst(page, '4.5s');
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
-  await expect(page.locator('[aria-current=step]')).toContainText('store 1 times out');
-  await expect(page.getByRole('combobox', { name: 'Speed' }).locator(':checked')).toHaveText('¼ speed');
+  await page.getByRole('button', { name: say.story.transport.next, exact: true }).click();
+  await expect(page.locator('[aria-current=step]')).toContainText(say.story.steps.timesOut(1));
+  await expect(
+    page.getByRole('combobox', { name: say.story.transport.speed }).locator(':checked'),
+  ).toHaveText(say.story.transport.at(0.25));
 });
 
 test('after a recovery the page shows what was lost, not a lag', async ({ page }) => {
@@ -207,7 +211,12 @@ for (const [name, width, height] of [
   test(`on ${name} all verbs are in sight, and nothing scrolls or is inaccessible`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await openFirst(page, '4.6s');
-    for (const verb of [/^Split/, /^Merge/, /^Transfer leader/, /^Kill capture/])
+    for (const verb of [
+      /^Split/,
+      /^Merge/,
+      startingWith(say.story.verbs.names.move),
+      startingWith(say.story.verbs.names.kill),
+    ])
       await expect(button(page, verb)).toBeInViewport({ ratio: 1 });
     const overflow = await page
       .getByRole('main')

@@ -1,5 +1,6 @@
 import { axeOn } from './axe.ts';
 import { expect, freshTest, open, openAt, pause, seek, test } from './helpers.ts';
+import { say, startingWith } from './strings.ts';
 
 freshTest(
   'the views say who is late and why, answer SQL, and are fetched only where there are any',
@@ -14,7 +15,7 @@ freshTest(
     await open(page, '#/ckpt-global-vs-partial');
     const card = (cluster: string, view: string) =>
       page
-        .getByRole('region', { name: `Streaming cluster ${cluster}` })
+        .getByRole('region', { name: say.streams.cluster(cluster) })
         .getByRole('button', { name: new RegExp(`^${view} `) });
     await expect(card('global', 'rich')).toBeVisible();
     expect(ofStreaming()).not.toEqual([]);
@@ -24,19 +25,19 @@ freshTest(
     await expect(card('partial', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
     const shows = page.locator('.story-board-head').getByRole('group').first().getByRole('button');
     await shows.last().click();
-    await page.getByRole('button', { name: 'Write latency' }).click();
+    await page.getByRole('button', { name: say.story.chart.latency }).click();
     await expect(page.getByRole('checkbox', { name: /^partial\/alike/ })).toBeVisible();
     await page.keyboard.press('Escape');
     await shows.first().click();
 
     await card('global', 'alike').click();
     expect((await axeOn(page).include('.streams').analyze()).violations).toEqual([]);
-    await page.getByRole('button', { name: /^Restore speed/ }).click();
+    await page.getByRole('button', { name: startingWith(say.story.verbs.names['restore-speed']) }).click();
     await seek(page, '12.5s');
     await expect(card('global', 'rich')).toHaveAccessibleName(/ [01]\.\d s old$/);
 
     await page.locator('[data-verb=query]').click();
-    const line = page.getByRole('textbox', { name: 'SQL statement' });
+    const line = page.getByRole('textbox', { name: say.streams.statement });
     await line.fill('SELECT sum(money) levels');
     await line.press('Enter');
     await expect(page.getByRole('alert').filter({ hasText: 'expected FROM' })).toBeVisible();

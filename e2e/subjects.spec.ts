@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, open, seek, test, until, upstream } from './helpers.ts';
+import { ANY_TEXT, say, startingWith, titleOf } from './strings.ts';
 
 const openStory = (page: Page, story: string, at: string) => open(page, `#/${story}?t=${at}&look=story`);
 
@@ -28,7 +29,7 @@ test('the sink counts what the consumer counts, also after the crash is dragged 
   const before = await twice();
   expect(before).toBeGreaterThan(0);
   await expect(page.getByRole('figure', { name: `${before} rows arrived twice` })).toBeVisible();
-  await expect(page.getByRole('complementary', { name: 'Result' })).toContainText(
+  await expect(page.getByRole('complementary', { name: say.result.title })).toContainText(
     `${before} of them duplicates`,
   );
   await expectSound(page);
@@ -46,7 +47,7 @@ test('a span is dragged to another capture, which takes it over', async ({ page 
   const holders = (frame: Awaited<ReturnType<typeof frameOf>>) =>
     new Set(frame.changefeeds[0]?.spans.map(({ primary }) => primary)).size;
   expect(holders(await frameOf(page))).toBe(2);
-  const handles = page.getByRole('button', { name: /^Move the span/ });
+  const handles = page.getByRole('button', { name: startingWith(say.pictures.spans.move(ANY_TEXT)) });
   const [first, second] = [await boxOf(handles.first()), await boxOf(handles.last())];
   await expectSound(page);
   await dragBy(page, first.middle, 0, second.y - first.y);
@@ -60,8 +61,8 @@ test('both ways of replication follow when the leader is moved by keyboard @full
   const maps = page.getByRole('figure', { name: /cross-AZ cop/ });
   const copies = () => maps.evaluateAll((all) => all.map((map) => map.ariaLabel?.split(' ')[0]).join());
   await expect.poll(copies).toBe('3,2');
-  await page.getByRole('button', { name: 'Transfer the leader to another voter' }).press('Enter');
-  await page.getByRole('button', { name: 'Make store 5 the leader' }).press('Enter');
+  await page.getByRole('button', { name: say.pictures.relay.move }).press('Enter');
+  await page.getByRole('button', { name: say.pictures.relay.to(5) }).press('Enter');
   await expect(page.locator('[data-caption]')).toContainText('You ');
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '3.8s');
@@ -81,19 +82,19 @@ test('a story skips its quiet stretch, steps back and on, and ends with its resu
   );
   await page.evaluate(() => window.raftide.pause());
   await seek(page, '3.02s');
-  await page.getByRole('button', { name: 'Next sentence' }).click();
+  await page.getByRole('button', { name: say.story.forward }).click();
   await expect(page.locator('[data-caption]')).toContainText('is the leader now');
-  await page.getByRole('button', { name: 'Back to the previous sentence' }).click();
+  await page.getByRole('button', { name: say.story.back }).click();
   await expect(page.locator('[data-caption]')).toContainText('first write');
   await expect.poll(async () => (await frameOf(page)).at).toBeLessThan(3_020_000);
   await seek(page, '4.5s');
   await page.locator('[data-caption] [data-term]').first().click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await page.keyboard.press('Escape');
-  const result = page.getByRole('complementary', { name: 'Result' });
+  const result = page.getByRole('complementary', { name: say.result.title });
   await expect(result).toContainText(/got timestamps 2,998#0 and then 2,998#1; all \d+ applicable checks/);
   await result.getByRole('button', { name: /^Next: / }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('(HLC): a split');
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(titleOf('hlc-split'));
   await page.goto('./#/a-store-dies?t=10s&look=story');
-  await expect(page.getByRole('link', { name: 'Start the course' })).toBeVisible();
+  await expect(page.getByRole('link', { name: say.course.begin })).toBeVisible();
 });

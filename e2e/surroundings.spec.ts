@@ -1,5 +1,6 @@
 import { test as noisy } from '@playwright/test';
 import { act, expect, momentOf, open, openAt, seek, freshTest as test, chooseInMenu } from './helpers.ts';
+import { say } from './strings.ts';
 
 // The browser prints each request that fails.
 noisy(
@@ -10,12 +11,12 @@ noisy(
     await seek(page, '2.5s');
     const before = await momentOf(page);
     await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    await expect(page.getByRole('alertdialog', { name: 'Part of the page failed to load' })).toBeVisible();
+    await page.getByRole('button', { name: say.header.share, exact: true }).click();
+    await expect(page.getByRole('alertdialog', { name: say.errors.troubles.unfetched.title })).toBeVisible();
     await page.unrouteAll();
     await Promise.all([
       page.waitForEvent('load'),
-      page.getByRole('button', { name: 'Reload the page' }).click(),
+      page.getByRole('button', { name: say.errors.crashReload }).click(),
     ]);
     await expect.poll(() => momentOf(page)).toEqual(before);
   },
@@ -42,14 +43,14 @@ noisy('a screen or a tool that throws says so, and the run is kept', async ({ pa
   await expect(failure).toContainText(/could not be shown.*planted by a test/);
   await expect(page.locator('[data-view=map]')).toBeVisible();
   await breakWithin('');
-  await failure.getByRole('button', { name: 'Try again' }).click();
+  await failure.getByRole('button', { name: say.errors.part.retry }).click();
   await expect(page.locator('[data-view=heat]')).toBeVisible();
 
   await breakWithin('main');
-  await chooseInMenu(page, 'Edit');
-  await expect(failure).toContainText('This screen could not be shown');
+  await chooseInMenu(page, say.header.edit);
+  await expect(failure).toContainText(say.errors.part.title('This screen'));
   await breakWithin('');
-  await failure.getByRole('button', { name: 'Back to the run' }).click();
+  await failure.getByRole('button', { name: say.errors.part.leave }).click();
   await expect(page.locator('[data-view=map]')).toBeVisible();
   expect(await page.evaluate(() => window.raftide.commands())).toEqual(before);
 });
@@ -68,11 +69,11 @@ test('a worker that ends without a word is noticed, and the run goes on in a new
   await seek(page, '3s');
   const before = await momentOf(page);
   await page.workers()[0]?.evaluate(() => void setTimeout(() => self.close()));
-  const dialog = page.getByRole('alertdialog', { name: 'The browser stopped the simulation' });
+  const dialog = page.getByRole('alertdialog', { name: say.errors.troubles.ended.title });
   await expect(dialog).toBeVisible();
   expect(await page.evaluate(() => window.raftide.seek(1))).toMatchObject({ ok: false });
   await dialog.getByRole('button').click();
-  await expect(page.getByRole('button', { name: 'Copy link' })).toBeEnabled();
+  await expect(page.getByRole('button', { name: say.header.copyLink })).toBeEnabled();
   await seek(page, '3s');
   expect(await momentOf(page)).toEqual(before);
 });
@@ -85,7 +86,7 @@ for (const [what, part, hash, shown] of [
     await page.route(`**/assets/${part}-*`, (route) => route.fulfill({ status: 404 }));
     await open(page, '');
     await page.goto(`./${hash}`);
-    const again = page.getByRole('button', { name: 'Reload the page' });
+    const again = page.getByRole('button', { name: say.errors.crashReload });
     await expect(again).toBeVisible();
     await page.unrouteAll();
     await Promise.all([page.waitForEvent('load'), again.click()]);
@@ -101,7 +102,7 @@ test('when the worker of one’s own layout ends, the layouts go on in a new one
     .workers()
     .at(-1)
     ?.evaluate(() => void setTimeout(() => self.close()));
-  await page.getByRole('alertdialog', { name: 'The browser stopped' }).getByRole('button').click();
+  await page.getByRole('alertdialog', { name: say.errors.troubles.ended.title }).getByRole('button').click();
   await expect(layouts).toContainText('Running');
   await expect(layouts).not.toHaveText((await layouts.textContent()) ?? '', { timeout: 45_000 });
   await expect(page).toHaveURL(/#\/layouts\?of=one-write$/);
@@ -110,10 +111,10 @@ test('when the worker of one’s own layout ends, the layouts go on in a new one
 test('when the engine’s worker ends, the builder comes back with its edits @full', async ({ page }) => {
   const builder = page.locator('[data-view=builder][data-running=false]');
   await open(page, '#/new');
-  await page.getByRole('button', { name: 'More Regions' }).click();
+  await page.getByRole('button', { name: say.builder.more('Regions') }).click();
   await expect(builder).toContainText('seven Regions', { timeout: 45_000 });
   await page.workers()[0]?.evaluate(() => void setTimeout(() => self.close()));
-  await page.getByRole('alertdialog', { name: 'The browser stopped' }).getByRole('button').click();
+  await page.getByRole('alertdialog', { name: say.errors.troubles.ended.title }).getByRole('button').click();
   await expect(builder).toContainText('seven Regions', { timeout: 45_000 });
 });
 

@@ -1,5 +1,6 @@
 import { axeOn } from './axe.ts';
 import { expect, frameOf, open, seek, test } from './helpers.ts';
+import { ANY_TEXT, say, startingWith } from './strings.ts';
 
 test('a schema change is a gate that names the lag, and opens', async ({ page }) => {
   await open(page, '#/ddl-index-stops-checkpoint?t=5s&look=story');
@@ -13,12 +14,12 @@ test('a schema change is a gate that names the lag, and opens', async ({ page })
 
 test('a schema change and a capture that are added by mouse are in the link', async ({ page }) => {
   await open(page, '#/ddl-job-lock?t=1s&look=story');
-  await page.getByRole('button', { name: 'Alter table bank.accounts' }).click();
-  await expect(page.getByRole('menuitem', { name: 'Truncate accounts' })).toBeDisabled();
-  await page.getByRole('menuitem', { name: 'Add column fee to accounts' }).click();
+  await page.getByRole('button', { name: say.pictures.gate.change('bank.accounts') }).click();
+  await expect(page.getByRole('menuitem', { name: say.offers.ddl.truncate('accounts') })).toBeDisabled();
+  await page.getByRole('menuitem', { name: say.offers.ddl.addColumn('accounts', 'fee') }).click();
   await expect(page.locator('[data-caption]')).toContainText('You ran ADD COLUMN on bank.accounts');
   await page.getByRole('button', { name: /^Capture B/ }).click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^Add a capture/ }).click();
+  await page.getByRole('menuitem', { name: startingWith(say.offers.addCapture(ANY_TEXT)) }).click();
   await expect(page.getByRole('button', { name: /^Capture C/ })).toBeVisible();
   await page.evaluate(() => window.raftide.pause());
   const link = await page.evaluate(() => window.raftide.link());

@@ -1,15 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, openAt, openTool, test } from './helpers.ts';
+import { say } from './strings.ts';
 
 test('what was written can be taken along, and each changefeed has its card', async ({ page }) => {
   await openAt(page, 'many-changefeeds', '4s');
   await page.getByRole('button', { name: /^kafka-1: / }).click();
-  const servers = await openTool(page, 'Servers');
+  const servers = await openTool(page, say.dock.tools.servers);
   for (const id of ['cf-queue', 'cf-files', 'cf-sql'])
     await expect(servers.getByText(id).first()).toBeVisible();
   const download = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download the output (ZIP)' }).click();
+  await page.getByRole('button', { name: say.written.take }).click();
   const file = await download;
   expect(file.suggestedFilename()).toBe('many-changefeeds.zip');
   const files = unzipSync(readFileSync(await file.path()));

@@ -1,4 +1,5 @@
 import { act, expect, openAt, openTool, seek, test } from './helpers.ts';
+import { say, startingWith, youKilled } from './strings.ts';
 
 const caption = '[data-caption]';
 
@@ -8,25 +9,23 @@ test('a story’s captions fall silent once the run is another one, and the page
   await openAt(page, 'first-light', '9s');
   await expect(page.locator(caption)).toContainText('Region 2 transfers its leadership to store 3');
   // With the dock open, an action leaves the rest of the script in place.
-  await openTool(page, 'Script');
-  await expect(page.getByRole('button', { name: /^Try:/ })).toBeVisible();
+  await openTool(page, say.dock.tools.script);
+  await expect(page.getByRole('button', { name: startingWith(say.timeline.tryNext) })).toBeVisible();
   await seek(page, '5s');
   expect(await act(page, 'kill process=store-3')).toBe('');
   await seek(page, '5.6s');
-  await expect(page.locator(caption)).toContainText('You killed store 3.');
+  await expect(page.locator(caption)).toContainText(youKilled('store 3'));
   await seek(page, '9s');
   await expect(page.locator(caption)).not.toContainText('transfers its leadership');
   // The run is at an end of what the story suggests, too.
-  await expect(page.getByRole('button', { name: /^Try:/ })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: startingWith(say.timeline.tryNext) })).toHaveCount(0);
 });
 
 test('without a rule the page does not say that all is well', async ({ page }) => {
   await openAt(page, 'half-committed', '9s');
   await expect(page.locator(caption)).toContainText('The sum has not changed.');
   await page.keyboard.press('b');
-  await page
-    .getByRole('button', { name: 'Explore the step where the rule applies' })
-    .click({ timeout: 30_000 });
+  await page.getByRole('button', { name: say.breaking.lookAtStep }).click({ timeout: 30_000 });
   await expect(page.locator('[data-view=story]')).toBeVisible();
   await seek(page, '8.5s');
   await expect(page.locator(caption)).toContainText('An invariant is violated.');

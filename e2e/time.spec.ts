@@ -13,6 +13,7 @@ import {
   test,
 } from './helpers.ts';
 import { showPixels } from './cheap-page.ts';
+import { containing, formEn, say } from './strings.ts';
 
 const BASE = { v: 1, id: 'time-test', title: 'Time test', untilUs: 20_000_000 };
 
@@ -22,7 +23,7 @@ async function openQuiet(page: Page): Promise<void> {
   const loaded = await page.evaluate((scenario) => window.raftide.load(scenario), BASE);
   expect(loaded.ok).toBe(true);
   await pause(page);
-  await openTool(page, 'Script');
+  await openTool(page, say.dock.tools.script);
 }
 
 async function act(page: Page, action: string): Promise<void> {
@@ -33,7 +34,7 @@ async function act(page: Page, action: string): Promise<void> {
 const commands = (page: Page) => page.evaluate(() => window.raftide.commands());
 const flag = (page: Page, words: string | RegExp) =>
   page.locator('[data-command]').and(page.getByRole('button', { name: words }));
-const strip = (page: Page) => page.getByRole('slider', { name: 'Time in the run' });
+const strip = (page: Page) => page.getByRole('slider', { name: say.timeline.label });
 /** The seconds at the run strip's end. */
 const horizonOf = async (page: Page) => Number(await strip(page).getAttribute('max')) / 1_000;
 
@@ -73,9 +74,9 @@ test('undo and redo by keyboard and by click', async ({ page }) => {
   await page.keyboard.press('ControlOrMeta+Shift+z');
   await expect.poll(() => commands(page)).toHaveLength(1);
   expect(await momentOf(page)).toEqual(after);
-  await page.getByRole('tabpanel').getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('tabpanel').getByRole('button', { name: say.timeline.undo }).click();
   await expect.poll(() => commands(page)).toEqual([]);
-  await page.getByRole('button', { name: 'Redo' }).click();
+  await page.getByRole('button', { name: say.timeline.redo }).click();
   await expect.poll(() => commands(page)).toHaveLength(1);
   expect(await momentOf(page)).toEqual(after);
 });
@@ -120,12 +121,12 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
 
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog');
-  await dialog.getByText('As a command').click();
-  await dialog.getByRole('textbox', { name: 'Action' }).fill('explode');
-  await dialog.getByRole('button', { name: 'Save' }).click();
+  await dialog.getByText(formEn.asText).click();
+  await dialog.getByRole('textbox', { name: say.timeline.edit.action }).fill('explode');
+  await dialog.getByRole('button', { name: say.timeline.edit.save }).click();
   await expect(dialog.getByRole('alert')).toContainText('no action "explode"');
-  await dialog.getByRole('textbox', { name: 'Action' }).fill('pause process=store-2');
-  await dialog.getByRole('textbox', { name: 'Time' }).fill('2.5s');
+  await dialog.getByRole('textbox', { name: say.timeline.edit.action }).fill('pause process=store-2');
+  await dialog.getByRole('textbox', { name: say.timeline.edit.at }).fill('2.5s');
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   expect(await commands(page)).toEqual([{ at: 2.5, action: 'pause process=store-2' }]);
@@ -149,29 +150,32 @@ test('a click on the run strip goes to that moment; Script edits and removes a c
   await strip(page).click({ position: { x: (track.width * 2) / horizon, y: track.height / 2 } });
   await expect.poll(async () => (await momentOf(page)).at / 1e6).toBeCloseTo(2, 0);
 
-  await page.getByRole('button', { name: 'Edit: Kill store 1' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Kill a process' });
-  await dialog.getByRole('textbox', { name: 'Time' }).fill('1s');
-  await dialog.getByRole('button', { name: 'Save' }).click();
+  await page.getByRole('button', { name: say.script.edit(say.offers.kill('store 1')) }).click();
+  const dialog = page.getByRole('dialog', { name: formEn.kinds.kill[0] });
+  await dialog.getByRole('textbox', { name: say.timeline.edit.at }).fill('1s');
+  await dialog.getByRole('button', { name: say.timeline.edit.save }).click();
   await expect.poll(() => commands(page)).toEqual([{ at: 1, action: 'kill process=store-1' }]);
-  await page.getByRole('button', { name: 'Remove: Kill store 1' }).click();
+  await page.getByRole('button', { name: say.script.remove(say.offers.kill('store 1')) }).click();
   await expect.poll(() => commands(page)).toEqual([]);
 });
 
 test('runs until a leader changes, a lag is above a bound, the log says something', async ({ page }) => {
   await openAt(page, 'first-light', '2s', 'log');
   await act(page, 'kill process=store-1');
-  await page.getByRole('button', { name: 'Run until' }).click();
-  await page.getByRole('dialog', { name: 'Run until' }).getByRole('button', { name: 'Go' }).click();
+  await page.getByRole('button', { name: say.until.open }).click();
+  await page
+    .getByRole('dialog', { name: say.until.title })
+    .getByRole('button', { name: say.until.go })
+    .click();
   await expect(page.getByText(/^Stopped here: .*leader/)).toBeVisible();
   const first = await momentOf(page);
 
   await page.locator('body').press('u');
-  const dialog = page.getByRole('dialog', { name: 'Run until' });
-  await dialog.getByRole('radio', { name: 'the log contains' }).check();
-  await dialog.getByRole('button', { name: 'Go' }).click();
-  await expect(dialog.getByRole('alert')).toHaveText('Enter the text to find.');
-  await dialog.getByRole('textbox', { name: 'text to find in the log' }).fill('checkpoint');
+  const dialog = page.getByRole('dialog', { name: say.until.title });
+  await dialog.getByRole('radio', { name: say.until.log }).check();
+  await dialog.getByRole('button', { name: say.until.go }).click();
+  await expect(dialog.getByRole('alert')).toHaveText(say.until.badWords);
+  await dialog.getByRole('textbox', { name: say.until.words }).fill('checkpoint');
   await page.keyboard.press('Enter');
   await expect(dialog).toBeHidden();
   await page.evaluate(() => window.raftide.idle());
@@ -186,8 +190,8 @@ test('steps: one event, one message, one tick, the selection’s next event', as
   await openQuiet(page);
   await seek(page, '2s');
   let { at } = await momentOf(page);
-  for (const name of ['Step one event', 'Step one message', 'Step one tick']) {
-    await page.getByRole('button', { name: 'More steps' }).click();
+  for (const name of [say.timeline.stepEvent, say.timeline.stepMessage, say.timeline.stepTick]) {
+    await page.getByRole('button', { name: say.timeline.steps }).click();
     await page.getByRole('menuitem', { name }).click();
     const now = await momentOf(page);
     expect(now.at).toBeGreaterThanOrEqual(at);
@@ -195,8 +199,8 @@ test('steps: one event, one message, one tick, the selection’s next event', as
   }
   await page.evaluate(() => window.raftide.select('region:2'));
   const before = await frameOf(page);
-  await page.getByRole('button', { name: 'More steps' }).click();
-  await page.getByRole('menuitem', { name: /selection’s next event/ }).click();
+  await page.getByRole('button', { name: say.timeline.steps }).click();
+  await page.getByRole('menuitem', { name: containing(say.timeline.stepSelection) }).click();
   const after = await frameOf(page);
   expect(after.traceLength).toBeGreaterThan(before.traceLength);
 });
@@ -226,8 +230,8 @@ test('flags and Run until fit the page @full', async ({ page }, info) => {
     const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(overflow).toBeLessThanOrEqual(0);
     await page.screenshot({ path: info.outputPath(`timeline-${width}-${theme}.png`) });
-    await page.getByRole('button', { name: 'Run until' }).click();
-    await expect(page.getByRole('dialog', { name: 'Run until' })).toBeInViewport({ ratio: 0.999 });
+    await page.getByRole('button', { name: say.until.open }).click();
+    await expect(page.getByRole('dialog', { name: say.until.title })).toBeInViewport({ ratio: 0.999 });
     await page.screenshot({ path: info.outputPath(`until-${width}-${theme}.png`) });
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -1,4 +1,5 @@
 import { chooseInTimers, expect, momentOf, open, test } from './helpers.ts';
+import { containing, say } from './strings.ts';
 
 test('the switch runs the story again on production timers, and brings it back', async ({ page }) => {
   await open(page, '#/a-store-dies?t=6.3s');
@@ -6,17 +7,17 @@ test('the switch runs the story again on production timers, and brings it back',
   await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest for 1\.3 s/);
   const fast = await momentOf(page);
 
-  await chooseInTimers(page, 'Production');
+  await chooseInTimers(page, say.timers.names.real);
   await expect(sentence).toHaveText(/^Store 3 has crashed\. .* the slowest for 10\.6 s/, { timeout: 60_000 });
   expect((await momentOf(page)).at).toBe(63_000_000);
   await expect(page.locator('.stage-span')).toHaveText(Array(4).fill(/^replicates|sets the checkpoint$/));
-  await expect(page.getByRole('button', { name: 'Production' })).toBeFocused();
-  await chooseInTimers(page, 'About the timeouts');
-  await expect(page.locator('[data-view=timers]').getByRole('row', { name: /Election timeout/ })).toHaveText(
-    /1 to 2 s\s*10 to 20 s/,
-  );
+  await expect(page.getByRole('button', { name: say.timers.names.real })).toBeFocused();
+  await chooseInTimers(page, say.timers.about);
+  await expect(
+    page.locator('[data-view=timers]').getByRole('row', { name: containing(say.timers.rows.election) }),
+  ).toHaveText(/1 to 2 s\s*10 to 20 s/);
 
-  await chooseInTimers(page, 'Shortened');
+  await chooseInTimers(page, say.timers.names.watchable);
   await expect(sentence).toHaveText(/the slowest for 1\.3 s/);
   expect(await momentOf(page)).toEqual(fast);
 });
@@ -24,13 +25,13 @@ test('the switch runs the story again on production timers, and brings it back',
 test('a story that stages a race says that it may not happen', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=0.1s');
   await expect(page.getByRole('button', { name: /^Shortened timeouts \+\d$/ })).toBeVisible();
-  await chooseInTimers(page, 'Production');
-  await expect(page.locator('[data-toast]')).toContainText('may not occur');
+  await chooseInTimers(page, say.timers.names.real);
+  await expect(page.locator('[data-toast]')).toContainText(say.timers.race);
 });
 
 test('the builder runs its scenario again on the other timers', async ({ page }) => {
   await open(page, '#/new');
-  await page.getByRole('button', { name: 'Production' }).click();
+  await page.getByRole('button', { name: say.timers.names.real }).click();
   await expect(page.locator('[data-timers]')).toHaveAttribute('data-timers', 'real');
   await expect(page.locator('.builder-foot output')).not.toHaveText('10 s');
 });
@@ -57,6 +58,8 @@ for (const [screen, address, width] of [
 
 test('a broken rule names its timers', async ({ page }) => {
   await open(page, '#/hlc-transfer?t=1s');
-  await page.getByRole('button', { name: 'Now break it' }).click();
-  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText('Timeouts: Shortened');
+  await page.getByRole('button', { name: say.breaking.offer }).click();
+  await expect(page.locator('[data-view="breaking"] [data-timers]')).toContainText(
+    say.timers.label(say.timers.names.watchable),
+  );
 });

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { openDemo } from '../src/playwright/index.ts';
-import { tracksEn } from '../src/ui/strings/en/tracks.ts';
 import { axeOn } from './axe.ts';
 import { expect, frameOf, inspector, linkOf, open, openAt, openTool, test } from './helpers.ts';
+import { say, tracksEn } from './strings.ts';
 
 const S = 1_000_000;
 const tool = (page: Page) => page.locator('.tracks-tool');
@@ -129,7 +129,7 @@ test('the keyboard steps through an election, zooms in on it, and leads to its m
   const { from, to } = await rangeOf(page);
   expect([from < electedAt, electedAt < to, to - from < 30_000]).toEqual([true, true, true]);
 
-  await button(page, 'Messages').click();
+  await button(page, say.dock.tools.messages).click();
   await expect(page.locator('[data-view=spacetime]')).toBeVisible();
   expect((await page.evaluate(() => window.raftide.range()))?.selected).toMatchObject({ from });
 });
@@ -179,7 +179,7 @@ test('the table lists the events, the Heatmap explains its cells, and both are a
   await expect(outage).toContainText('3.750000 s');
   expect(await problems()).toEqual([]);
 
-  await openTool(page, 'Heatmap');
+  await openTool(page, say.dock.tools.heat);
   await tool(page).getByLabel(tracksEn.colorBy, { exact: true }).selectOption('leader');
   await expect.poll(() => linkOf(page)).toMatch(/(?=.*tool=heat)(?=.*color=leader)/);
   await rangeOf(page);

@@ -24,6 +24,7 @@ import {
   test,
 } from './helpers.ts';
 import { expectWholeLabels, SCREENS, watchCanvases } from './labels.ts';
+import { say } from './strings.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const sentence = (page: Page) => page.locator('[data-caption]');
@@ -55,7 +56,7 @@ test('Trade-off shows a dial, the sentence follows a drag, and Back restores the
   await expect(sentence(page)).toContainText('timeout of 2 s');
   await page.mouse.up();
   await page.keyboard.press('ArrowRight');
-  await button(page, 'Over time').click();
+  await button(page, say.tradeOff.overTime).click();
   expect((await openRun(page)).config.raft.tickUs).toBe(500_000);
   expect((await momentOf(page)).at).toBe(4_500_000);
   await page.goBack();
@@ -82,12 +83,14 @@ test('choosing the chosen point again keeps its curve open, and whole at 200 % z
 test('after Kill capture the form proposes the lease, and a link restores the curve', async ({ page }) => {
   await openAt(page, 'a-store-dies', '3s');
   await page.locator('[data-verb=kill]').click();
-  await openTool(page, 'A range of values');
-  await expect(page.getByRole('combobox', { name: 'Vary' })).toHaveValue('config.ticdc.sessionTtlUs');
-  await page.getByLabel('Values').fill('3s, 3s');
+  await openTool(page, say.dock.tools.range);
+  await expect(page.getByRole('combobox', { name: say.tradeOff.card.vary })).toHaveValue(
+    'config.ticdc.sessionTtlUs',
+  );
+  await page.getByLabel(say.tradeOff.card.values).fill('3s, 3s');
   await expect(page.getByRole('alert')).toContainText('3s is given twice');
-  await page.getByLabel('Values').fill('3s, 20s');
-  await button(page, 'Run').click();
+  await page.getByLabel(say.tradeOff.card.values).fill('3s, 20s');
+  await button(page, say.tradeOff.card.run).click();
   await painted(page);
   await expect(sentence(page)).toContainText(/lag is 3\.\d.s with your action and 1\.\d.s without/);
   await page.locator('[data-point="own:20s"][data-status=unfinished]').first().click();
@@ -103,29 +106,29 @@ test('dragging to and fro, then leaving in mid-computation, leaves the last run 
   page,
 }) => {
   await openAt(page, 'first-light', '1s');
-  await openTool(page, 'A range of values');
-  await page.getByRole('combobox', { name: 'Vary' }).fill('value size');
+  await openTool(page, say.dock.tools.range);
+  await page.getByRole('combobox', { name: say.tradeOff.card.vary }).fill('value size');
   await page.keyboard.press('Enter');
-  await page.getByLabel('Values').fill('100,200,300,400');
-  await button(page, 'Run').click();
+  await page.getByLabel(say.tradeOff.card.values).fill('100,200,300,400');
+  await button(page, say.tradeOff.card.run).click();
   await expect.poll(() => page.workers().length).toBeGreaterThan(1);
   for (const to of [0.9, 0.1, 0.9, 0.6]) {
     await drag(page, [0.4, to]);
     await page.mouse.up();
   }
   await expect(page.locator('[data-status=waiting]').first()).toBeVisible();
-  await button(page, 'Over time').click();
+  await button(page, say.tradeOff.overTime).click();
   expect((await openRun(page)).workload[0]).toMatchObject({ valueBytes: 300 });
   await expectWorkersAtRest(page);
 });
 
 test('a flat line offers the figure that moves, and the form warns of a doubtful list', async ({ page }) => {
   await open(page, `#/one-write?vary=${encodeURIComponent('--over config.net.crossAzUs=2ms,1ms')}`);
-  await button(page, 'Show it').click();
+  await button(page, say.tradeOff.showFigure).click();
   await expect(page.locator('.chart-title')).toContainText('Median');
   await expect(page.locator('.trade-off-slider')).toHaveText(/1.ms2.ms/);
   await page.locator('.chart-title').click();
-  await page.getByLabel('Values').fill('1,2,5ms');
+  await page.getByLabel(say.tradeOff.card.values).fill('1,2,5ms');
   await expect(page.getByRole('alert')).toContainText('read as 1us | 2us | 5ms');
 });
 
@@ -151,7 +154,10 @@ freshTest(
     await seek(page, 1);
     expect((await momentOf(page)).fingerprint).toBe(expected.points[0]?.fingerprint);
     await page.locator('.chart-title').click();
-    const [saved] = await Promise.all([page.waitForEvent('download'), button(page, 'Save CSV').click()]);
+    const [saved] = await Promise.all([
+      page.waitForEvent('download'),
+      button(page, say.tradeOff.card.csv).click(),
+    ]);
     const withoutLinks = (csv: string) => csv.replaceAll(/http.*/g, '');
     expect(withoutLinks(await readFile(await saved.path(), 'utf8'))).toBe(withoutLinks(varyCsv(expected)));
   },

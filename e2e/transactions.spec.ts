@@ -2,8 +2,9 @@ import type { Page } from '@playwright/test';
 import { overlaps } from '../src/ui/base/geometry.ts';
 import { axeOn } from './axe.ts';
 import { expect, linkOf, open, openAt, pause, seek, test } from './helpers.ts';
+import { say } from './strings.ts';
 
-const strip = (page: Page) => page.getByRole('group', { name: 'Transactions' });
+const strip = (page: Page) => page.getByRole('group', { name: say.txn.strip.title });
 const locks = (page: Page, name: RegExp) => page.locator('.txn-lock').and(page.getByRole('button', { name }));
 const sentence = (page: Page) => page.locator('[data-caption]');
 
@@ -47,17 +48,17 @@ test('a pill is inspected, locks another row and kills its own client', async ({
       .click();
     await page.getByRole('toolbar').getByRole('button', { name }).click();
   };
-  await choose('Lock a row …');
+  await choose(say.txn.labels.lockRow);
   await page.getByLabel('Account', { exact: true }).fill('9');
   await page.keyboard.press('Enter');
   await expect(sentence(page)).toContainText('You asked “east” to update account 9');
   await seek(page, '1.9s');
-  await choose('Kill its client');
+  await choose(say.txn.labels.killClient);
   await expect(sentence(page)).toContainText('You killed client-2');
   await seek(page, '2.3s');
   await expect(sentence(page)).toContainText('3 locks are orphaned');
   await expect(strip(page).locator('[data-end=abandoned]')).toHaveCount(2);
-  await choose('Inspect');
+  await choose(say.menu.inspect);
   await expect(page.getByText('the client is down and its locks remain')).toBeVisible();
 });
 
@@ -72,11 +73,11 @@ test('a held row makes others wait until it is committed, and one undo takes the
     /You opened “hold” to lock account \d\. It acquired its lock after/,
   );
   await pause(page);
-  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('button', { name: say.timeline.undo }).click();
   await expect(strip(page)).toHaveCount(0);
   await more(page, 'hold-row');
   await expect(strip(page)).toContainText('hold');
-  await page.getByRole('button', { name: 'Commit “hold”' }).click();
+  await page.getByRole('button', { name: say.txn.commit('hold') }).click();
   await expect(sentence(page)).toContainText('It committed after');
 });
 
@@ -93,9 +94,9 @@ test('an open transaction is rolled back from its pill, after which a large one 
 
 test('the keyboard follows a workload’s transaction', async ({ page }) => {
   await openAt(page, 'txn-bank', '1.5s');
-  await page.getByRole('button', { name: 'Follow the latest transaction' }).press('Enter');
+  await page.getByRole('button', { name: say.txn.strip.latest }).press('Enter');
   await expect(strip(page)).toContainText(/Transfer \d→\d.*two-phase commit.*commit primary/);
-  await page.getByRole('button', { name: 'Stop following' }).press('Enter');
+  await page.getByRole('button', { name: say.txn.strip.stop }).press('Enter');
   await expect(strip(page)).toHaveCount(0);
 });
 

@@ -13,9 +13,10 @@ import {
   typeIntoPalette,
 } from './helpers.ts';
 import { canvasTest, paintedTexts, SCREENS } from './labels.ts';
+import { containing, say, waterfallEn } from './strings.ts';
 
 const answer = (page: Page) => page.locator('.waterfall h3');
-const rows = (page: Page) => page.getByRole('list', { name: 'Where the time went' }).getByRole('button');
+const rows = (page: Page) => page.getByRole('list', { name: waterfallEn.table }).getByRole('button');
 const OUTAGE = /The put of “.+” takes 1\.\d+ s and \d+ retries: .*store 3 is down/;
 
 const LAG = /^At 5\.\d+ s, changefeed cf-1 is 4\.\d s behind: for about 2\.\d s, capture B is down\.$/;
@@ -70,7 +71,7 @@ for (const screen of SCREENS.slice(1)) {
     await killThenSplit(page);
     const words = async () => (await paintedTexts(page)).map((text) => text.words);
     await expect.poll(words).toContain('capture B is down');
-    expect(await words()).not.toContain('Kill capture B');
+    expect(await words()).not.toContain(say.offers.kill('capture B'));
     await seek(page, '2s');
     await expect.poll(words).not.toContain('capture B is down');
   });
@@ -86,7 +87,7 @@ for (const screen of SCREENS.slice(1)) {
       const scale = await page.evaluate(() => devicePixelRatio);
       await page.locator('.stage').click({ position: { x: left / scale + 20, y: top / scale + 4 } });
       await expect(answer(page)).toHaveText(LAG);
-      await expect(rows(page)).toContainText(['Normal lag', 'Capture B is down']);
+      await expect(rows(page)).toContainText([waterfallEn.lag.kinds.usual, 'Capture B is down']);
       expect((await axeOn(page).analyze()).violations).toEqual([]);
       const [sentences, link] = [await rows(page).allTextContents(), await linkOf(page)];
       await open(page);
@@ -109,7 +110,7 @@ test('a command’s line has its name on hover, on focus and on a tap', async ({
   await expect(name).toHaveText('kill store 3');
   await page.mouse.move(0, 0);
   await expect(name).toHaveText('');
-  await page.getByRole('slider', { name: 'Playback bar' }).focus();
+  await page.getByRole('slider', { name: say.story.chart.timeline }).focus();
   await expect(name).toHaveText(/^split Region 4/);
   const finger = { pointerType: 'touch', pointerId: 1, clientX: line, clientY: y + 40 };
   await chart.dispatchEvent('pointerdown', finger);
@@ -123,36 +124,40 @@ test('Worst lag and the palette explain a lag that is over, until an action take
 }) => {
   const why = /is 2\.\d s behind: for about 1\.\d s, store 3 is down\.$/;
   await openAt(page, 'a-store-dies', '6s');
-  await page.getByRole('button', { name: 'Peak lag' }).click();
+  await page.getByRole('button', { name: say.story.table.worstLag }).click();
   await expect(answer(page)).toHaveText(why);
-  await page.locator('.waterfall header').getByRole('button', { name: 'Clear selection' }).click();
+  await page.locator('.waterfall header').getByRole('button', { name: say.inspector.close }).click();
   await expect(answer(page)).toHaveCount(0);
-  await typeIntoPalette(page, 'Explain the peak lag');
+  await typeIntoPalette(page, say.story.chart.explainLag);
   await expect(answer(page)).toHaveText(why);
   await seek(page, '1s');
   await act(page, 'kill process=store-1');
-  await expect(answer(page)).toContainText('This lag spike has not happened');
+  await expect(answer(page)).toContainText(waterfallEn.lag.missing);
 });
 
 test('Slowest write opens the write behind its figure, until an action takes that write back', async ({
   page,
 }) => {
   await openAt(page, 'a-store-dies', '6s');
-  await expect(page.getByRole('row', { name: /Slowest write/ })).toContainText('1.3 s');
-  await page.getByRole('button', { name: 'Slowest write' }).press('Enter');
+  await expect(page.getByRole('row', { name: containing(say.story.table.slowest) })).toContainText('1.3 s');
+  await page.getByRole('button', { name: say.story.table.slowest }).press('Enter');
   await expect(answer(page)).toHaveText(/takes 1\.(2[5-9]|3[0-4]) s/);
   await seek(page, '2s');
   await act(page, 'kill process=store-1');
-  await expect(answer(page)).toContainText('This write has not happened');
+  await expect(answer(page)).toContainText(waterfallEn.missing);
 });
 
 test('a transaction has its phases, and can be followed on the stage', async ({ page }) => {
   await openAt(page, 'txn-bank', '3s');
-  await page.getByRole('button', { name: 'Write latency' }).click();
-  await page.getByRole('button', { name: 'Explain the slowest write' }).click();
-  await expect(rows(page)).toContainText(['Get a start ts', 'Read', /Prewrite.*holds a lock on account/]);
-  await page.getByRole('button', { name: 'Follow in the cluster diagram' }).click();
-  await expect(page.getByRole('group', { name: 'Transactions' })).toContainText(
+  await page.getByRole('button', { name: say.story.chart.latency }).click();
+  await page.getByRole('button', { name: say.story.chart.explainSlowest }).click();
+  await expect(rows(page)).toContainText([
+    waterfallEn.phases['start-ts'],
+    waterfallEn.phases.read,
+    /Prewrite.*holds a lock on account/,
+  ]);
+  await page.getByRole('button', { name: waterfallEn.follow }).click();
+  await expect(page.getByRole('group', { name: say.txn.strip.title })).toContainText(
     /Transfer \d→\d.*rolled back/,
   );
 });

@@ -7,9 +7,10 @@ import type { Viewpoint } from '../src/scenario/link/viewpoint.ts';
 import { axeOn } from './axe.ts';
 import { demoOn } from './demo.ts';
 import { act, expect, frameOf, linkOf, open, seek, test } from './helpers.ts';
+import { ANY_TEXT, forkEn, say, startingWith } from './strings.ts';
 
 const headline = (page: Page) => page.locator('[data-view=breaking] [data-caption]');
-const why = (page: Page) => page.getByRole('button', { name: 'Why did it break?' });
+const why = (page: Page) => page.getByRole('button', { name: say.breaking.why });
 
 async function linkTo(id: string, changes: Partial<ScenarioDoc>, viewpoint: Partial<Viewpoint>) {
   const scenario = { ...must(libraryDoc(id), id), id: 'mine', beats: [], ...changes };
@@ -36,7 +37,10 @@ test('after a click that breaks a guarantee, a phone has the button, and a card 
   });
   await expect(page.locator('.breaking-foot')).toContainText('R-CKPT-MIN');
   expect(await linkOf(page)).toContain('break=why');
-  await page.locator('.fork-card').filter({ hasText: 'Capture B crashes' }).click();
+  await page
+    .locator('.fork-card')
+    .filter({ hasText: say.story.steps.dies('Capture B') })
+    .click();
   await expect.poll(async () => (await frameOf(page)).at).toBe(2_000_000);
   await expect(why(page)).toBeVisible();
 });
@@ -57,8 +61,8 @@ test('a failure that no rule prevents has its commands and its harm, also from t
   const commands = [...lies, ...must(libraryDoc('ack-before-disk'), 'the story').commands];
   await page.goto(`./${await linkTo('ack-before-disk', { commands }, { opens: 'edit', at: 30_000_000 })}`);
   await why(page).click();
-  await expect(headline(page)).toContainText(/^In this run, /);
-  await expect(page.locator('.fork-saved')).toContainText('No single rule prevents this');
+  await expect(headline(page)).toContainText(startingWith(say.breaking.inSpite(ANY_TEXT)));
+  await expect(page.locator('.fork-saved')).toContainText(forkEn.noRule);
   await expect(page.locator('.fork')).toContainText(
     /disk on store.[23] acknowledges writes that it has not persisted/,
   );

@@ -9,6 +9,7 @@ import { demoOn } from './demo.ts';
 import { expect, frameOf, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectWholeLabels } from './labels.ts';
 import { expectStop } from './lessons.ts';
+import { say } from './strings.ts';
 
 const switchAt = (page: Page, index: number) => page.locator('[data-lesson-try]').nth(index);
 const startAgain = (page: Page) => page.locator('[data-lesson-again]').click();
@@ -27,7 +28,7 @@ test('a switch acts in the frame and is answered; Start again restores the run, 
   const before = await momentOf(page);
   const leader = page.locator('[data-parts~="role:leader"]');
   await switchAt(page, 0).press('Space');
-  await expect(switchAt(page, 0)).toHaveText('Restart store 1');
+  await expect(switchAt(page, 0)).toHaveText(say.offers.restart('store 1'));
   await expect(page.locator('.lesson-faults')).toHaveText('store 1: down');
   await expect(leader).toContainText(/Store [2-5]/);
   await expect(page.locator('[data-caption]')).toContainText(/is the leader, and store.3 is relaying/);
@@ -45,14 +46,14 @@ test('a switch acts in the frame and is answered; Start again restores the run, 
     (await frameOf(page)).stores.filter(({ health }) => health === 'down').map(({ id }) => id);
   await switchAt(page, 4).dblclick();
   for (const index of [1, 2, 3]) await switchAt(page, index).click();
-  await expect(page.locator('.lesson-picture')).toContainText('no majority');
+  await expect(page.locator('.lesson-picture')).toContainText(say.pictures.relay.noMajority);
   await page.locator('[data-lesson-explore]').click();
   expect(await down()).toEqual([2, 3, 4, 5]);
   await open(page, link.slice(link.indexOf('#')));
   await expect.poll(down).toEqual([1]);
 
   const refusing = await openTurn(page, 'rawkv-cdc');
-  const split = page.getByRole('button', { name: 'Split' });
+  const split = page.getByRole('button', { name: say.story.verbs.names.split });
   await split.click();
   await expect(page.locator('.subject-list li')).toHaveCount(3);
   await expect(split).toBeDisabled();
