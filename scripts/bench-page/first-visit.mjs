@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { line, traceLines } from './table.mjs';
 import { traced } from './trace.mjs';
 
-/** The story view on a first visit, with the run without the click or fault going beside it. Slow motion is included. */
+/** The story view on a first visit. After a click, the run without that click goes beside it. Slow motion is included. */
 
 const VISIT_MS = 30_000;
 const ANSWER_MAX_MS = 60_000;
@@ -46,9 +46,9 @@ async function measure(page, name, during) {
     await stop();
   });
   const { pictures, withMessage, compared } = await counter.jsonValue();
-  assert.ok(compared > 0, `${name}: the page never compared the run with a second one`);
   traceLines(name, found);
   line(`${name}: pictures with a Raft message`, (100 * withMessage) / pictures, '%', { min: 90 });
+  return { hasCompared: compared > 0 };
 }
 
 /** @type {import('../bench-page.mjs').Section} */
@@ -116,10 +116,11 @@ export async function measureVerbs(newPage) {
     assert.ok(box !== null, `no button "${name}"`);
     const watcher = await page.evaluateHandle(watchClick, { mark, patienceMs: ANSWER_MAX_MS });
     let markMs = NaN;
-    await measure(page, name, async () => {
+    const { hasCompared } = await measure(page, name, async () => {
       await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
       markMs = Number(await watcher.evaluate(({ answered }) => answered));
     });
+    assert.ok(hasCompared, `${name}: the page never compared the run with one without the click`);
     line(`${name}: from the click to its mark`, markMs, 'ms', { max: 100 });
   }
   await page.close();
