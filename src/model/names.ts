@@ -1,4 +1,5 @@
 import { nameOfSpan } from './catalogue.ts';
+import { PRESENT_TENSE, type Tense } from './tense.ts';
 import { zoneOfEndpoint } from './fault-targets.ts';
 import type { Frame, ZoneRow } from './frame.ts';
 import type { LinkEnd, PeerId, ProcessId, ProcessList, RegionId, StoreId, ZoneId } from './ids.ts';
@@ -24,6 +25,8 @@ export interface Names {
   /** Quotes a key, or names the bank account that it stores. */
   readonly key: (key: string) => string;
   readonly ts: (ts: Ts) => string;
+  /** The verbs of causes and faults. Chinese has no tense, and ignores them. */
+  readonly tense: Tense;
 }
 
 /** What gives names to a run's IDs: one of its frames, or its scenario. Only a frame knows the tables that spans are named after. */
@@ -57,6 +60,7 @@ export const RAW_IDS: Names = {
   span: (id) => id,
   key: (key) => `“${key}”`,
   ts: formatTs,
+  tense: PRESENT_TENSE,
 };
 
 /** Returns the names that the page and the incident report show for a run: `store 3`, `capture A`, `AZ 1`, `account 7`. */
@@ -113,6 +117,11 @@ export function briefProcessName(id: ProcessId): string {
     /^(?:r-(?=store))?(store|capture)-(\d+|[a-z])(?:#(\d+))?$/.exec(id) ?? [];
   if (label === undefined) return id;
   return `${kind} ${label.toUpperCase()}${incarnation === '1' ? '' : ` #${incarnation}`}`;
+}
+
+/** Names a capture by its letter alone, for a label that already says "capture". Any other process keeps its ID. */
+export function captureLetter(id: ProcessId): string {
+  return /^capture-([a-z])$/.exec(id)?.[1]?.toUpperCase() ?? id;
 }
 
 /** Names each process of a list. */

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { describe as describeEvent } from '../../src/model/describe.ts';
+import { PAST_TENSE, PRESENT_TENSE } from '../../src/model/tense.ts';
 import { composeTs } from '../../src/model/ts.ts';
 import { english, type Statement } from '../../src/model/words/index.ts';
 import { eventLogLinesEn } from '../../src/model/words/log/index.ts';
@@ -41,6 +42,27 @@ function pageTexts(userText: string): (readonly [id: string, text: string])[] {
 test('there are examples of every statement and every event', () => {
   const covered = new Set(pageTexts(PLAIN_TEXT).map(([id]) => id));
   expect(Object.keys({ ...english, ...eventLogLinesEn }).filter((id) => !covered.has(id))).toEqual([]);
+});
+
+test('a cause can be told in the past tense, which leaves the user’s names as they are', () => {
+  const names = { ...namesOf({ azs: [{ id: 'az-1', name: 'HQ that is rented' }] }), tense: PAST_TENSE };
+  expect(tell(['cause.down', 'pd-2, pd-3'], names)).toBe('pd-2 and pd-3 were down');
+  expect(tell(['cause.zone-cut-off', 'az-1', 'store-1'], names)).toBe(
+    'store 1 was isolated in HQ that is rented',
+  );
+  expect(tell(['cause.txn-idle', 'a is b', 'k'], names)).toBe(
+    'transaction “a is b” was idle and held a lock on “k”',
+  );
+});
+
+test('no cause or fault keeps a verb in the present when it is told in the past tense', () => {
+  const names = { ...namesOf(RUN), tense: PAST_TENSE };
+  const present = new RegExp(`\\b(${Object.values(PRESENT_TENSE).join('|')})\\b`);
+  const texts = sampleStatements(PLAIN_TEXT)
+    .filter(([id]) => /^(cause|fault)\./.test(id))
+    .map((each) => tell(each, names));
+  expect(texts).not.toEqual([]);
+  expect(texts.filter((text) => present.test(text))).toEqual([]);
 });
 
 describe.each(['en', 'zh'] as const)('in %s', (language) => {

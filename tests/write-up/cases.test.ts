@@ -20,7 +20,7 @@ import { orThrow } from '../../src/model/arguments.ts';
 import { asRegionId } from '../../src/model/ids.ts';
 import type { TriesComparison } from '../../src/model/tries.ts';
 import { formatRoundedMs } from '../../src/model/words/amounts.ts';
-import { inPastTense, writeUpWordsEn } from '../../src/model/words/write-up.ts';
+import { writeUpWordsEn } from '../../src/model/words/write-up.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { loadPauseBetween } from '../../src/scenario/document/load-pause.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
@@ -370,14 +370,6 @@ test('other people’s text stays text in both formats, and a password stays out
   expect(html).not.toMatch(/<img|<script|hunter2/);
   expect(markdown).toContain('\\<img src=x\\> \\| \\[a\\](b) \\`\\`\\` https\\://x.test');
   expect(markdown).not.toMatch(/[^\\]<img|hunter2/);
-});
-
-test('a cause is put into the past tense, but not the names and errors in it', () => {
-  expect(inPastTense('pd-2 and pd-3 are down')).toBe('pd-2 and pd-3 were down');
-  expect(inPastTense('transaction “a is b” is idle and holds a lock on “k”')).toBe(
-    'transaction “a is b” was idle and held a lock on “k”',
-  );
-  expect(inPastTense('cf-1 has failed (the table is gone)')).toBe('cf-1 had failed (the table is gone)');
 });
 
 test('the dark picture has the colors of the page’s dark theme', () => {

@@ -39,28 +39,28 @@ const WRITE_KIND_LABELS = {
 };
 
 export const faultWords: TranslationsFor<FaultSentences> = {
-  'fault.zone-cut-off': (zone) => (n) => `${n.zone(zone)} is isolated from the other zones`,
+  'fault.zone-cut-off': (zone) => (n) => `${n.zone(zone)} ${n.tense.is} isolated from the other zones`,
   'fault.link-cut': (from, to, ways) => (n) =>
     `${ways === 'one' ? 'one-way ' : ''}network partition ${ways === 'one' ? `from ${n.process(from)} to ${n.process(to)}` : `between ${n.process(from)} and ${n.process(to)}`}`,
   'fault.link-slow': (from, to, ways, addUs) => (n) =>
-    `${link(n, from, to, ways)} has ${formatDuration(addUs)} of extra latency`,
+    `${link(n, from, to, ways)} ${n.tense.has} ${formatDuration(addUs)} of extra latency`,
   'fault.link-lossy': (from, to, ways, lossPpm) => (n) =>
-    `${link(n, from, to, ways)} resets on ${lossPpm / 10_000}% of messages`,
+    `${link(n, from, to, ways)} ${n.tense.resets} on ${lossPpm / 10_000}% of messages`,
   'fault.disk-slow': (process, addUs, io) => (n) =>
-    `every ${io === 'all' ? 'disk write' : 'fsync'} on ${n.process(process)} takes ${formatDuration(addUs)} longer`,
+    `every ${io === 'all' ? 'disk write' : 'fsync'} on ${n.process(process)} ${n.tense.takes} ${formatDuration(addUs)} longer`,
   'fault.disk-lies': (process) => (n) =>
-    `the disk on ${n.process(process)} acknowledges writes that it has not persisted`,
+    `the disk on ${n.process(process)} ${n.tense.acknowledges} writes that it ${n.tense.has} not persisted`,
   'fault.disk-stalled': (process, io) => (n) =>
-    `the ${io === 'all' ? 'whole ' : ''}disk on ${n.process(process)} is stalled`,
+    `the ${io === 'all' ? 'whole ' : ''}disk on ${n.process(process)} ${n.tense.is} stalled`,
   'fault.clock-skewed': (process, offsetUs, driftPpm) => (n) => {
     const error =
       offsetUs === 0 ? 'right' : `${formatDuration(Math.abs(offsetUs))} ${offsetUs > 0 ? 'ahead' : 'behind'}`;
-    return `the clock on ${n.process(process)} is ${error}${driftPpm === 0 ? '' : ` and drifts by ${driftPpm} ppm`}`;
+    return `the clock on ${n.process(process)} ${n.tense.is} ${error}${driftPpm === 0 ? '' : ` and ${n.tense.drifts} by ${driftPpm} ppm`}`;
   },
   'fault.worker-stalled': (process, lane, region) => (n) =>
-    `the ${lane} worker on ${n.process(process)} is stalled${region === 0 ? '' : ` for ${n.region(region)}`}`,
+    `the ${lane} worker on ${n.process(process)} ${n.tense.is} stalled${region === 0 ? '' : ` for ${n.region(region)}`}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) => (n) =>
-    `${n.process(process)} rejects ${percent === 100 ? '' : `${percent}% of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
+    `${n.process(process)} ${n.tense.rejects} ${percent === 100 ? '' : `${percent}% of `}${WRITE_KIND_LABELS[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
 };
 
 /** Formats a link: `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */

@@ -109,8 +109,8 @@ export function formatRegions(regions: RegionIdsOrCount, names = RAW_IDS): strin
 export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'delivery.gave-up': (why, error) => `${why}; the last error: ${error}`,
   'delivery.source-removed': (changefeed) => `changefeed ${changefeed} was removed`,
-  'delivery.source-unreadable': (changefeed) =>
-    `changefeed ${changefeed} was updated to a sink that the views cannot read`,
+  'delivery.source-unreadable': (changefeed) => (n) =>
+    `changefeed ${changefeed} was updated to a sink that the views ${n.tense.cannot} read`,
   'name.second-cluster': 'the downstream cluster',
   'name.changefeed': (id) => `changefeed ${id}`,
   'effect.readGap': (reader, ms, otherMs) =>

@@ -20,7 +20,7 @@ export type MessageText = string | ((names: Names) => string);
 /** One language's texts for the messages `M`: a string, or a function that formats the message's parameters. */
 export type TranslationsFor<M> = {
   readonly [K in keyof M]: M[K] extends readonly []
-    ? string
+    ? string | (() => MessageText)
     : (...about: InWords<Extract<M[K], readonly unknown[]>>) => MessageText;
 };
 

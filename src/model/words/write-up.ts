@@ -12,26 +12,6 @@ const was = (count: number) => (count === 1 ? 'was' : 'were');
 const is = (count: number) => (count === 1 ? 'is' : 'are');
 const NOUNS = { reader: 'reader', changefeed: 'changefeed', view: 'materialized view' };
 
-const PAST_TENSE: Readonly<Record<string, string>> = {
-  is: 'was',
-  are: 'were',
-  has: 'had',
-  holds: 'held',
-  cannot: 'could not',
-  takes: 'took',
-  resets: 'reset',
-  rejects: 'rejected',
-  drifts: 'drifted',
-  acknowledges: 'acknowledged',
-};
-
-/** Puts a cause or a fault, which the page describes in the present tense, into the past. Quotations and parentheses stay as they are. */
-export function inPastTense(clause: string): string {
-  return clause.replaceAll(/“[^”]*”|"[^"]*"|\(.*\)|(?<= )[a-z]+(?= )/g, (word) =>
-    Object.hasOwn(PAST_TENSE, word) ? (PAST_TENSE[word] ?? word) : word,
-  );
-}
-
 /** The English strings of an incident report. Times and durations arrive formatted. */
 export const writeUpWordsEn = {
   noIncident:
@@ -43,7 +23,6 @@ export const writeUpWordsEn = {
     parts.length <= LISTED_MAX
       ? parts
       : [...parts.slice(0, LISTED_MAX - 1), `${parts.length - LISTED_MAX + 1} more`],
-  inPast: inPastTense,
   regions: formatRegions,
   allKeys: 'all keys',
   allRegions: 'all Regions',

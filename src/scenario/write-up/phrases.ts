@@ -1,6 +1,7 @@
 import { displayNames, type Names } from '../../model/names.ts';
 import type { Incident, KeyScope, RootCause, Step } from '../../model/postmortem.ts';
 import { formatDuration, US_PER_MIN, US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
+import { PAST_TENSE } from '../../model/tense.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { formatRoundedMs } from '../../model/words/amounts.ts';
 import { capitalized } from '../../model/words/capitalized.ts';
@@ -66,6 +67,10 @@ export class Phrases {
     return this.source.language.tell(statement, this.names);
   }
 
+  private tellInPast(causeOrFault: Statement): string {
+    return this.source.language.tell(causeOrFault, { ...this.names, tense: PAST_TENSE });
+  }
+
   tellEvent(event: TraceEvent): string {
     return this.source.language.tellEvent(event, this.names);
   }
@@ -127,7 +132,7 @@ export class Phrases {
   /** Describes a fault as something that happened, such as “store 3 crashed”. */
   trigger(step: Step): string {
     const { says } = step;
-    const { happened, inPast } = this.words;
+    const { happened } = this.words;
     switch (says[0]) {
       case 'do.kill':
       case 'do.pause':
@@ -144,7 +149,7 @@ export class Phrases {
       case 'do.disaster':
         return happened[says[0]];
       default:
-        if (isFault(says)) return inPast(this.tell(says));
+        if (isFault(says)) return this.tellInPast(says);
         return step.isFault ? this.action(step) : happened.command(this.action(step));
     }
   }
@@ -169,8 +174,8 @@ export class Phrases {
 
   /** Describes a root cause as a clause in the past tense. */
   cause({ says, step }: RootCause): string {
-    const { happened, inPast } = this.words;
-    if (says[0] !== 'cause.down' && says[0] !== 'cause.paused') return inPast(this.tell(says));
+    const { happened } = this.words;
+    if (says[0] !== 'cause.down' && says[0] !== 'cause.paused') return this.tellInPast(says);
     const ids = says[1].split(', ');
     if (says[0] === 'cause.paused') return happened['do.pause'](this.processes(ids));
     return step?.says[0] === 'do.kill-zone'

@@ -1,3 +1,4 @@
+import { captureLetter } from '../../../model/names.ts';
 import type { RegionId, StoreId } from '../../../model/ids.ts';
 import { briefDuration, formatCount as grouped, secondsWithTenths } from '../format.ts';
 
@@ -236,8 +237,7 @@ export const stageStringsEn = {
       split: (id: number) => `Region ${id}`,
       merge: (id: number, into: number) => `${id} into ${into}`,
       move: (id: number, store: StoreId) => `${id} to store ${store}`,
-      kill: (process: string) =>
-        process.replace(/^capture-([a-z])$/, (_, letter: string) => letter.toUpperCase()),
+      kill: captureLetter,
     },
     why: {
       ended: 'run has ended',

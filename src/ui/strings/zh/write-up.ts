@@ -18,7 +18,6 @@ export const writeUpZh: WriteUpWords = {
     parts.length <= LISTED_MAX
       ? parts
       : [...parts.slice(0, LISTED_MAX - 1), `另外 ${parts.length - LISTED_MAX + 1} 项`],
-  inPast: (clause) => clause,
   regions: regionsNamedZh,
   allKeys: '所有 key',
   allRegions: '所有 Region',

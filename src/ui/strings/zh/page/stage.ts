@@ -1,3 +1,4 @@
+import { captureLetter } from '../../../../model/names.ts';
 import { briefDuration, formatCount as grouped, secondsWithTenths } from '../../format.ts';
 import type { stageStringsEn as english } from '../../en/stage.ts';
 import type { TranslationOf } from '../../translation-of.ts';
@@ -228,7 +229,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
       split: (id) => `Region ${id}`,
       merge: (id, into) => `${id} 并入 ${into}`,
       move: (id, store) => `${id} 到 store ${store}`,
-      kill: (process) => process.replace(/^capture-([a-z])$/, (_, letter: string) => letter.toUpperCase()),
+      kill: captureLetter,
     },
     why: {
       ended: '运行已结束',
