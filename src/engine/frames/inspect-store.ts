@@ -48,7 +48,8 @@ function statusFacts(process: Process, { world }: Run): InspectionFact[] {
   const pd = pdOf(world).state;
   const status = pd.storeStatus(store.id);
   if (status === null) return [];
-  const facts = [inspectorFact('pd', 'state', status.state)];
+  const silentState = pdOf(world).serving ? pd.silentStateOf(store.id, world.now) : null;
+  const facts = [inspectorFact('pd', 'state', silentState ?? status.state)];
   const labels = Object.entries(status.labels).map(([key, value]) => `${key}=${value}`);
   if (labels.length > 0) facts.push(inspectorFact('pd', 'labels', labels.join(', ')));
   if (status.evicted) facts.push(inspectorFact('pd', 'mayLead', inspectorLabel('no')));

@@ -143,6 +143,20 @@ describe('what was blocked', () => {
     for (const tracks of [tracksOf(engine), must(pictures[0], 'a picture')])
       expect(sorted(failuresIn(tracks).flatMap(({ regions }) => regions))).toEqual(led);
   });
+
+  test('a store in an isolated zone is not blamed for the Regions that the zone’s capture cannot reach', () => {
+    const scenario = changedScenario(storyOf('healthy-cluster'), [
+      '3s fault id=f fault=partition-az az=az-2',
+    ]);
+    const leaders = new Map(
+      electionsIn(traceOf(scenario, 3 * S)).map(({ region, store }) => [region, store]),
+    );
+    const led = sorted([...leaders].flatMap(([region, store]) => (store === 2 ? region : [])));
+    const ofStore = failuresIn(tracksOf(engineAt(scenario, 7 * S))).filter(
+      ({ says }) => says[2] === 'store-2',
+    );
+    expect(sorted(ofStore.flatMap(({ regions }) => regions))).toEqual(led);
+  });
 });
 
 describe('each store’s state in PD', () => {
@@ -193,6 +207,17 @@ describe('each store’s state in PD', () => {
       { state: 'Disconnected', stores: [3] },
       { state: 'Down', stores: [3] },
     ]);
+  });
+
+  test('the Inspector shows each recorded state from the time of its change', () => {
+    const script = '2.5s kill process=store-3';
+    const engine = engineOf(scripted(script));
+    const inspectedAt = (at: number) => {
+      engine.seek(at);
+      return engine.inspect('store:3')?.facts.find(({ name }) => name === 'state')?.value;
+    };
+    const around = played(9 * S, script).changes.flatMap(({ at }) => [at - MS, at + MS]);
+    expect(around.map(inspectedAt)).toEqual(['Up', 'Disconnected', 'Disconnected', 'Down']);
   });
 
   test('a new PD leader does not mark a dead store a second time', () => {

@@ -187,6 +187,15 @@ export class PdState {
       : this.patrol.picture.downTimerOf(record, nowUs);
   }
 
+  /** Returns the state that `pd-ctl store` shows instead of Up while a store's heartbeats are overdue; otherwise null. */
+  silentStateOf(store: StoreId, nowUs: number): 'Disconnected' | 'Down' | null {
+    const record = this.stores.get(store);
+    if (record === null || record.leaving !== undefined) return null;
+    const state = this.patrol.picture.stateOf(record, nowUs);
+    if (state === 'down') return 'Down';
+    return state === 'disconnected' ? 'Disconnected' : null;
+  }
+
   /** Returns when a silent store becomes Disconnected and Down. Null if it is unknown, is being removed, or was Down when the run began. */
   livenessDeadlinesOf(store: StoreId): LivenessDeadlines | null {
     const record = this.stores.get(store);
