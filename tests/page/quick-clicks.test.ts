@@ -202,13 +202,15 @@ test('a click kills the capture that the button named, although the button would
 
 const SKIP_END = 25 * US_PER_S;
 
-test('undoing a skip returns to where the skip began, also for the recipient of its link', async () => {
+test('undoing a skip returns to where the skip began, and Redo skips again, also for the recipient of its link', async () => {
   const sender = await openTab('#/healthy-cluster?t=1s');
   await skipToTime(sender.controller, SKIP_END);
   for (const tab of [await openTab(await sender.link()), sender]) {
     expect(tab.state.cursor).toBe(SKIP_END);
     await tab.undo();
     expect([tab.state.cursor, actionsIn(tab)]).toEqual([US_PER_S, []]);
+    await tab.redo();
+    expect(tab.state.cursor).toBe(SKIP_END);
   }
 });
 

@@ -10,7 +10,7 @@ import type { AuthoredDocument, Authorship } from '../../scenario/document/autho
 import { groupCommandsByUserClick } from '../../scenario/document/clicks.ts';
 import { absentCommandPredicate, type OriginalScenario } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
-import { skippedWaitsOf } from '../../scenario/document/load-pause.ts';
+import { skippedWaitsOf, type SkippedWait } from '../../scenario/document/load-pause.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { operationOfTestWrite } from '../../scenario/document/test-write.ts';
 import type { KeptTries } from '../../scenario/document/tries.ts';
@@ -181,14 +181,19 @@ export function hasSteps({ past, future }: History): boolean {
 
 /**
  * Returns where the playhead goes when Undo or Redo leads from one version to another; null if it stays. Undoing a skip returns to its start,
- * because otherwise the whole skipped stretch would be simulated again under load.
+ * because otherwise the whole skipped stretch would be simulated again under load. Redoing it skips again.
  */
 export function momentAfterMove(from: Version, to: Version): ((now: SimTime) => SimTime) | null {
   const { document, leftAt } = to;
   if (!sharesTimeline(document, from.document)) return leftAt === undefined ? null : () => leftAt;
-  const isRemoved = absentCommandPredicate(document.commands);
-  const skip = skippedWaitsOf(from.document).find(({ commands }) => commands.every(isRemoved));
-  return skip === undefined ? null : (now) => Math.min(now, skip.from);
+  const removedSkip = skipOnlyIn(from.document, document);
+  if (removedSkip !== undefined) return (now) => Math.min(now, removedSkip.from);
+  return leftAt === undefined || skipOnlyIn(document, from.document) === undefined ? null : () => leftAt;
+}
+
+function skipOnlyIn(document: ScenarioDoc, other: ScenarioDoc): SkippedWait | undefined {
+  const isAbsent = absentCommandPredicate(other.commands);
+  return skippedWaitsOf(document).find(({ commands }) => commands.every(isAbsent));
 }
 
 /** True if a command or a moment of one document means the same in the other: they have the same cluster and the same timers. */
