@@ -44,7 +44,7 @@ test('the lock that holds a safe ts is marked in its cell, and named by the insp
   ).toBeVisible();
   await page.locator('.stage [data-ref="peer:2@3"]').click();
   await openTool(page, say.dock.tools.log);
-  await expect(inspector(page)).toContainText(/lock on “t1_r1”/);
+  await expect(inspector(page)).toContainText(/lock on account 1/);
 });
 
 test('with a changefeed too, a click on a capture or a reader says which tide is drawn', async ({ page }) => {

@@ -107,7 +107,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
         ? null
         : {
             name: zoneName(zone),
-            lines: frame.processes.filter((row) => row.az === id).map((row) => row.id),
+            lines: frame.processes.filter((row) => row.az === id).map((row) => processName(row.id)),
           };
     }
     case 'link':
@@ -118,7 +118,7 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
       return {
         name: message.label,
         lines: [
-          `${message.from} → ${message.to}${message.region === 0 ? '' : ` · Region ${message.region}`}`,
+          `${processName(message.from)} → ${processName(message.to)}${message.region === 0 ? '' : ` · Region ${message.region}`}`,
           say.cards.batch(
             message.count,
             bytes(message.bytes),
