@@ -87,7 +87,7 @@ test(
   'an error of the search itself names its source line from a thread, and offers no link',
   { timeout: TIMEOUT_MS },
   () => {
-    const after = '    rareEventCounter.observe(record.event);';
+    const after = '      rareEventCounter.observe(record.event);';
     const { folder, place } = planted({ file: 'src/engine/sweep/trial.ts', after, bug: 'null.counts;' });
     const { stderr } = run(folder, 'raftide sweep txn-deadlock --seeds 0..3 --jobs 2');
     expect(stderr).toContain(place);

@@ -16,7 +16,7 @@ const offered = new Set(
  * Returns the names that lack a doc comment, among exported declarations, methods and getters of exported classes, and the fields of
  * interfaces that other folders see. Relies on the formatter for indentation.
  */
-function undocumented(source: string): string[] {
+function undocumented(source: string, seenOutside: ReadonlySet<string> = offered): string[] {
   const lines = source.split('\n').filter((line) => !/^\s*\/\/ prettier-ignore/.test(line));
   const missing: string[] = [];
   let members: RegExp | null = null;
@@ -27,7 +27,7 @@ function undocumented(source: string): string[] {
       const [, kind = '', name = ''] = declared;
       if (!documented) missing.push(name);
       if (kind === 'class') members = /^ {2}(?:async |static |get )*(\w+)(?:<.*>)?\(/;
-      else if (kind === 'interface' && offered.has(name)) members = /^ {2}(?:readonly )?(\w+)\??: /;
+      else if (kind === 'interface' && seenOutside.has(name)) members = /^ {2}(?:readonly )?(\w+)\??: /;
       else members = null;
       return;
     }
@@ -69,6 +69,6 @@ describe('docstrings', () => {
       '  readonly ticks: number;',
       '}',
     ];
-    expect(undocumented(bare.join('\n'))).toEqual(['LIMIT', 'unsaid', 'size', 'ticks']);
+    expect(undocumented(bare.join('\n'), new Set(['Config']))).toEqual(['LIMIT', 'unsaid', 'size', 'ticks']);
   });
 });
